@@ -11,6 +11,7 @@ import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.BrokerConfigChanges;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.GroupConfigChanges;
+import io.splashdam.controller.LocalController;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.group.GroupCoordinator;
@@ -64,7 +65,7 @@ public final class Broker implements AutoCloseable {
     private final RecoveryReport recoveryReport;
     private final Partitions partitions = new Partitions();
     private final Ring ring;
-    private final Controller controller;
+    private final LocalController controller;
     private final Topics topics;
     private final BrokerConfigChanges brokerConfigChanges;
     private final GroupConfigChanges groupSettings;
@@ -110,7 +111,7 @@ public final class Broker implements AutoCloseable {
         monitoring.onDirectoryOpened(directory);
         LocalQuorum quorum = closeOnShutdown(LocalQuorum.open(disk));
         ExecutorService metadataThread = Executors.newSingleThreadExecutor(task -> daemon(task, "splashdam-metadata"));
-        controller = new Controller(
+        controller = new LocalController(
                 metadataThread, quorum, directory.clusterId(), directory.nodeId(), () -> topicId(random));
         image = controller.load();
         this.config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));

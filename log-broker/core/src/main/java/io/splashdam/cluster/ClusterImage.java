@@ -1,8 +1,10 @@
 package io.splashdam.cluster;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Holds an image of the cluster metadata at one point in time. Immutable, so any thread can read it. Each change of the
  * metadata creates a new image.
  *
- * <p>This node is the only broker and also the controller. Clusters of several nodes are not supported yet.
+ * <p>A single node has no {@link Membership}: it is the only replica and the leader of every partition.
  */
 public final class ClusterImage {
     /** The internal topic that stores consumer groups and their offsets. */
@@ -32,6 +34,7 @@ public final class ClusterImage {
     private final Map<String, Map<String, String>> brokerConfigs;
     private final Map<String, Map<String, String>> groupConfigs;
     private final Features features;
+    private final @Nullable Membership membership;
 
     private ClusterImage(
             String clusterId,
@@ -42,7 +45,9 @@ public final class ClusterImage {
             Set<UUID> deleted,
             Map<String, Map<String, String>> brokerConfigs,
             Map<String, Map<String, String>> groupConfigs,
-            Features features) {
+            Features features,
+            @Nullable Membership membership) {
+        this.membership = membership;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.startCount = startCount;
@@ -57,7 +62,63 @@ public final class ClusterImage {
     /** Returns the image of a new cluster without topics and settings. */
     public static ClusterImage empty(String clusterId, int nodeId) {
         return new ClusterImage(
-                clusterId, nodeId, 0, Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Features.DEFAULTS);
+                clusterId, nodeId, 0, Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Features.DEFAULTS, null);
+    }
+
+    /**
+     * Returns the image of a cluster, as one of its nodes sees it. The maps must not be changed afterwards.
+     *
+     * @param brokerConfigs see {@link #brokerConfigs}
+     */
+    public static ClusterImage ofCluster(
+            String clusterId,
+            int nodeId,
+            Membership membership,
+            Collection<TopicImage> topics,
+            Map<String, Map<String, String>> brokerConfigs,
+            Map<String, Map<String, String>> groupConfigs,
+            Features features) {
+        Map<String, TopicImage> names = new HashMap<>();
+        Map<UUID, TopicImage> ids = new HashMap<>();
+        for (TopicImage topic : topics) {
+            names.put(topic.name(), topic);
+            ids.put(topic.id(), topic);
+        }
+        return new ClusterImage(
+                clusterId,
+                nodeId,
+                0,
+                Collections.unmodifiableMap(names),
+                ids,
+                Set.of(),
+                brokerConfigs,
+                groupConfigs,
+                features,
+                membership);
+    }
+
+    /** Returns whether this node belongs to a cluster, even if that has only one broker. */
+    public boolean isCluster() {
+        return membership != null;
+    }
+
+    /** Returns the brokers of the cluster, or null on a single node. */
+    public @Nullable Membership membership() {
+        return membership;
+    }
+
+    /** Returns a registered broker, or null if there is none with this id. A single node is not registered. */
+    public @Nullable BrokerImage broker(int id) {
+        return membership == null ? null : membership.brokers().get(id);
+    }
+
+    /** Returns the replicas and the leader of an existing partition. */
+    public PartitionImage partition(TopicImage topic, int number) {
+        if (membership != null) {
+            return topic.assignment().get(number);
+        }
+        List<Integer> self = List.of(nodeId);
+        return new PartitionImage(self, self, nodeId, leaderEpoch(topic), 0);
     }
 
     /** Returns the id of the cluster. */
@@ -97,7 +158,7 @@ public final class ClusterImage {
         return deleted.contains(id);
     }
 
-    /** Returns the current leader epoch of all partitions of the topic. */
+    /** Returns the current leader epoch of all partitions of a topic on a single node. */
     public int leaderEpoch(TopicImage topic) {
         return topic.leaderEpoch(startCount);
     }
@@ -105,7 +166,7 @@ public final class ClusterImage {
     /** Returns a copy with another number of starts. */
     public ClusterImage withStartCount(int number) {
         return new ClusterImage(
-                clusterId, nodeId, number, byName, byId, deleted, brokerConfigs, groupConfigs, features);
+                clusterId, nodeId, number, byName, byId, deleted, brokerConfigs, groupConfigs, features, membership);
     }
 
     /** Returns a copy in which the topic is added or replaced. */
@@ -123,7 +184,8 @@ public final class ClusterImage {
                 deleted,
                 brokerConfigs,
                 groupConfigs,
-                features);
+                features,
+                membership);
     }
 
     /** Returns a copy in which an existing topic has {@code count} partitions. */
@@ -152,7 +214,8 @@ public final class ClusterImage {
                         deleted,
                         brokerConfigs,
                         groupConfigs,
-                        features)
+                        features,
+                        membership)
                 .withDeletedTopic(id);
     }
 
@@ -169,7 +232,8 @@ public final class ClusterImage {
                 Set.copyOf(removed),
                 brokerConfigs,
                 groupConfigs,
-                features);
+                features,
+                membership);
     }
 
     /** Returns the ids of all deleted topics. */
@@ -197,7 +261,8 @@ public final class ClusterImage {
                 deleted,
                 with(brokerConfigs, broker, configs),
                 groupConfigs,
-                features);
+                features,
+                membership);
     }
 
     /** Returns the ids of the brokers with dynamic settings. An empty string stands for all brokers. */
@@ -221,7 +286,8 @@ public final class ClusterImage {
                 deleted,
                 brokerConfigs,
                 with(groupConfigs, group, configs),
-                features);
+                features,
+                membership);
     }
 
     /** Returns the consumer groups with settings of their own, whether they have members or not. */
@@ -239,7 +305,7 @@ public final class ClusterImage {
      * the highest epoch.
      */
     public long featuresEpoch() {
-        return (long) startCount + features.changes();
+        return membership != null ? membership.metadataOffset() : (long) startCount + features.changes();
     }
 
     /**
@@ -250,7 +316,7 @@ public final class ClusterImage {
     public ClusterImage withFeature(String name, int level, int change) {
         Features changed = features.with(name, level, change);
         return new ClusterImage(
-                clusterId, nodeId, startCount, byName, byId, deleted, brokerConfigs, groupConfigs, changed);
+                clusterId, nodeId, startCount, byName, byId, deleted, brokerConfigs, groupConfigs, changed, membership);
     }
 
     private static Map<String, Map<String, String>> with(

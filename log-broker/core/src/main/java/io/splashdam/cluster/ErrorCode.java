@@ -144,6 +144,9 @@ public enum ErrorCode {
     STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED(135),
     CONTROLLER_ID_NOT_REGISTERED(136);
 
+    /** The constants are declared in the order of their numbers, from -1 and without gaps. */
+    private static final ErrorCode[] ALL = values();
+
     private final short code;
 
     ErrorCode(int code) {
@@ -158,6 +161,11 @@ public enum ErrorCode {
             }
         }
         return String.valueOf(code);
+    }
+
+    /** Returns the error with this number, or {@link #UNKNOWN_SERVER_ERROR} if the number is unknown. */
+    public static ErrorCode of(short code) {
+        return code >= 0 && code + 1 < ALL.length ? ALL[code + 1] : UNKNOWN_SERVER_ERROR;
     }
 
     /** Returns the number in the protocol. */

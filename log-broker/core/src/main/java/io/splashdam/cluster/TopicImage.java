@@ -1,5 +1,6 @@
 package io.splashdam.cluster;
 
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -11,8 +12,25 @@ import java.util.UUID;
  * @param partitions the number of partitions, which are numbered from 0
  * @param configs the settings of the topic itself, without the defaults of the broker
  * @param createdAtStart the start of this node in which the topic was created; see {@link #leaderEpoch}
+ * @param assignment the state of each partition in a cluster; empty on a single node. Use {@link ClusterImage#partition}
  */
-public record TopicImage(UUID id, String name, int partitions, Map<String, String> configs, int createdAtStart) {
+public record TopicImage(
+        UUID id,
+        String name,
+        int partitions,
+        Map<String, String> configs,
+        int createdAtStart,
+        List<PartitionImage> assignment) {
+    /** Creates a topic of a single node. */
+    public TopicImage(UUID id, String name, int partitions, Map<String, String> configs, int createdAtStart) {
+        this(id, name, partitions, configs, createdAtStart, List.of());
+    }
+
+    /** Creates a topic of a cluster. */
+    public TopicImage(UUID id, String name, Map<String, String> configs, List<PartitionImage> assignment) {
+        this(id, name, assignment.size(), configs, 0, List.copyOf(assignment));
+    }
+
     /** Checks that the topic has at least one partition, and copies its settings. */
     public TopicImage {
         if (partitions < 1) {
@@ -44,6 +62,6 @@ public record TopicImage(UUID id, String name, int partitions, Map<String, Strin
     }
 
     TopicImage withConfigs(Map<String, String> changed) {
-        return new TopicImage(id, name, partitions, changed, createdAtStart);
+        return new TopicImage(id, name, partitions, changed, createdAtStart, assignment);
     }
 }

@@ -1,0 +1,74 @@
+package io.splashdam.broker;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.controller.Controller;
+import io.splashdam.controller.MetadataListener;
+import io.splashdam.replication.IsrChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Connects a broker to the controllers of its cluster. The broker calls the methods in this order, as in KIP-631:
+ *
+ * <pre>
+ *  register ─► (recovery) ─► subscribe ─► (listeners open) ─► unfence ─► … ─► controlledShutdown
+ *           ─► unsubscribe ─► (logs close) ─► markCleanShutdown ─► close
+ * </pre>
+ */
+public interface ControlPlane extends IsrChannel, AutoCloseable {
+    /** Returns the id of the cluster. */
+    String clusterId();
+
+    /** Returns the name of the listener that brokers use to connect to each other. */
+    String interBrokerListener();
+
+    /**
+     * Registers this process as a fenced broker and starts its heartbeats. Blocks until the metadata contains the
+     * registration, so the image is newer than any that an earlier process has seen.
+     *
+     * @throws IOException if the broker cannot join. The message is a single line with the reason and a remedy
+     */
+    ClusterImage register() throws IOException;
+
+    /**
+     * Returns the operations that change the metadata.
+     *
+     * @param published returns the last image that the broker has applied
+     */
+    Controller controller(Supplier<ClusterImage> published);
+
+    /**
+     * Passes the current image and later ones to the listener, on one thread that may block. Images may be skipped. If the
+     * listener throws, it is called again after a delay. Unchanged topics keep their {@code TopicImage} object.
+     */
+    void subscribe(MetadataListener listener);
+
+    /** Asks the controller to unfence the broker. Completes when the listener has applied an image that says so. */
+    CompletableFuture<Void> unfence();
+
+    /**
+     * Sends a client's request to the active controller in an envelope (KIP-590). Retries while the controller changes,
+     * and fails with a {@code TimeoutException} if there is none.
+     *
+     * @param request the header and body of the request, without the length prefix
+     * @return the header and body of the response
+     */
+    CompletableFuture<ByteBuffer> forward(ByteBuffer request);
+
+    /**
+     * Asks the controller to move all leaderships to other brokers. Completes when that is done, or after a limited time.
+     * Further calls return the same future.
+     */
+    CompletableFuture<Void> controlledShutdown();
+
+    /** Stops passing images to the listener, and waits for a call that is in progress. */
+    void unsubscribe();
+
+    /** Records that all logs are on the disk, so that the broker remains an eligible leader at its next start (KIP-966). */
+    void markCleanShutdown() throws IOException;
+
+    @Override
+    void close();
+}
