@@ -34,6 +34,8 @@ class ArchitectureTest {
             .definedBy("io.splashdam.server..")
             .layer("console")
             .definedBy("io.splashdam.console..")
+            .layer("forward")
+            .definedBy("io.splashdam.forward..")
             .layer("wire")
             .definedBy("io.splashdam.wire..")
             .layer("net")
@@ -42,6 +44,8 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("api")
             .mayOnlyBeAccessedByLayers("server")
+            .whereLayer("forward")
+            .mayOnlyBeAccessedByLayers("api")
             .whereLayer("console")
             .mayOnlyBeAccessedByLayers("server")
             .whereLayer("wire")
@@ -81,7 +85,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule kafkaIsForWireAndApi = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.wire..", "io.splashdam.api..")
+            .resideOutsideOfPackages("io.splashdam.wire..", "io.splashdam.api..", "io.splashdam.forward..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(KAFKA);

@@ -288,9 +288,9 @@ public final class BrokerConfig {
         return settings.int32(BrokerSettings.NUM_PARTITIONS);
     }
 
-    /** Returns {@code default.replication.factor}. */
-    public int defaultReplicationFactor() {
-        return settings.int32(BrokerSettings.DEFAULT_REPLICATION_FACTOR);
+    /** Returns the settings for the replicas of new topics in a cluster. */
+    public ReplicationDefaults replicationDefaults() {
+        return ReplicationDefaults.of(settings);
     }
 
     /** Returns {@code auto.create.topics.enable}. */

@@ -203,13 +203,14 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "The number of partitions of a new topic, if the request does not specify it."));
-    static final Setting DEFAULT_REPLICATION_FACTOR = add(Setting.int32(
-            "default.replication.factor",
-            NONE,
-            "1",
-            1,
-            Short.MAX_VALUE,
-            "The replication factor of a new topic, if the request does not specify it."));
+    static final Setting DEFAULT_REPLICATION_FACTOR = add(
+            Setting.int32(
+                    "default.replication.factor",
+                    NONE,
+                    "1",
+                    1,
+                    Short.MAX_VALUE,
+                    "The replication factor of a new topic, if the request does not specify it. If it is not set, a cluster uses 3, or the number of its brokers if that is lower. A single node always uses 1."));
     static final Setting AUTO_CREATE_TOPICS = add(
             Setting.bool("auto.create.topics.enable", true, "Whether a topic is created when a client first uses it."));
     static final Setting DELETE_TOPIC =
@@ -492,13 +493,14 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "The number of partitions of __consumer_offsets when it is created (Kafka: 50)."));
-    static final Setting OFFSETS_TOPIC_REPLICATION_FACTOR = add(Setting.int32(
-            "offsets.topic.replication.factor",
-            NONE,
-            "3",
-            1,
-            Short.MAX_VALUE,
-            "The replication factor of __consumer_offsets. It is capped at the number of brokers."));
+    static final Setting OFFSETS_TOPIC_REPLICATION_FACTOR = add(
+            Setting.int32(
+                    "offsets.topic.replication.factor",
+                    NONE,
+                    "3",
+                    1,
+                    Short.MAX_VALUE,
+                    "The replication factor of __consumer_offsets. If it is not set, a cluster uses 3, or the number of its brokers if that is lower. A single node always uses 1."));
     static final Setting OFFSETS_TOPIC_SEGMENT_BYTES = add(Setting.int32(
             "offsets.topic.segment.bytes",
             BYTES,
@@ -552,13 +554,21 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "The number of partitions of __transaction_state when it is created (Kafka: 50)."));
-    static final Setting TRANSACTION_TOPIC_REPLICATION_FACTOR = add(Setting.int32(
-            "transaction.state.log.replication.factor",
+    static final Setting TRANSACTION_TOPIC_MIN_ISR = add(Setting.int32(
+            "transaction.state.log.min.isr",
             NONE,
-            "3",
+            "2",
             1,
-            Short.MAX_VALUE,
-            "The replication factor of __transaction_state. It is capped at the number of brokers."));
+            NO_LIMIT,
+            "The min.insync.replicas of __transaction_state when a cluster creates it."));
+    static final Setting TRANSACTION_TOPIC_REPLICATION_FACTOR = add(
+            Setting.int32(
+                    "transaction.state.log.replication.factor",
+                    NONE,
+                    "3",
+                    1,
+                    Short.MAX_VALUE,
+                    "The replication factor of __transaction_state. If it is not set, a cluster uses 3, or the number of its brokers if that is lower. A single node always uses 1."));
     static final Setting TRANSACTION_TOPIC_SEGMENT_BYTES = add(Setting.int32(
             "transaction.state.log.segment.bytes",
             BYTES,

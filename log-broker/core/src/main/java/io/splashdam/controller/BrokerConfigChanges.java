@@ -9,11 +9,11 @@ import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.Controller.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,29 +40,44 @@ public final class BrokerConfigChanges {
 
     /** Applies the changes in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String broker, List<ConfigChange> changes, boolean validateOnly) {
-        return change(broker, current -> config.current().alterDynamicSettings(current, changes), validateOnly);
+        return change(broker, new ConfigUpdate(changes, current -> altered(current, changes)), validateOnly);
     }
 
     /** Replaces all dynamic settings of the broker by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String broker, Map<String, String> configs, boolean validateOnly) {
         List<ConfigChange> changes = new ArrayList<>();
         configs.forEach((name, value) -> changes.add(new ConfigChange(ConfigChange.Op.SET, name, value)));
-        return change(broker, current -> config.current().alterDynamicSettings(Map.of(), changes), validateOnly);
+        return change(broker, ConfigUpdate.replacement(() -> altered(Map.of(), changes)), validateOnly);
     }
 
-    private CompletableFuture<Outcome> change(
-            String broker, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
+    /**
+     * Returns the settings after the changes. In a cluster, any setting can be deleted: Apache Kafka's brokers may have
+     * set it, and {@code kafka-reassign-partitions} deletes the throttles of all brokers after each reassignment.
+     */
+    private Map<String, String> altered(Map<String, String> current, List<ConfigChange> changes) {
+        Map<String, String> result = new HashMap<>(current);
+        for (ConfigChange change : changes) {
+            if (change.op() == ConfigChange.Op.DELETE && image.get().isCluster()) {
+                result.remove(change.name());
+            } else {
+                result = config.current().alterDynamicSettings(result, List.of(change));
+            }
+        }
+        return result;
+    }
+
+    private CompletableFuture<Outcome> change(String broker, ConfigUpdate update, boolean validateOnly) {
         String badName = checkName(broker);
         if (badName != null) {
             return CompletableFuture.completedFuture(new Outcome(ErrorCode.INVALID_REQUEST, badName, null));
         }
         return controller.configureBroker(
                 broker,
-                current -> {
-                    Map<String, String> changed = change.apply(current);
+                new ConfigUpdate(update.changes(), current -> {
+                    Map<String, String> changed = update.result().apply(current);
                     check(broker, changed);
                     return changed;
-                },
+                }),
                 validateOnly);
     }
 
@@ -74,8 +89,7 @@ public final class BrokerConfigChanges {
     }
 
     /**
-     * Checks that the settings of each topic are still valid with the changed defaults. Called by the controller's
-     * thread.
+     * Checks that the settings of each topic are still valid with the changed defaults.
      */
     private void check(String broker, Map<String, String> changed) {
         ClusterImage now = image.get();

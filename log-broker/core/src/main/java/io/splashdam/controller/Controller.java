@@ -3,10 +3,8 @@ package io.splashdam.controller;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the cluster metadata. A request completes when this broker has applied its change. Thread-safe. */
@@ -32,9 +30,11 @@ public interface Controller {
      */
     long committedChanges();
 
-    /** Creates a topic. The caller has already checked its name and settings. */
-    CompletableFuture<Outcome> createTopic(
-            String name, int partitions, Map<String, String> configs, boolean validateOnly);
+    /**
+     * Creates a topic. The caller has already checked its name and settings, and has filled in the number of partitions.
+     * With a replication factor of -1 and no assignments, {@link Topics#automaticReplicationFactor} applies.
+     */
+    CompletableFuture<Outcome> createTopic(Topics.NewTopic topic, boolean validateOnly);
 
     /** Deletes the topic with this name. */
     CompletableFuture<Outcome> deleteTopic(String name);
@@ -42,33 +42,18 @@ public interface Controller {
     /** Deletes the topic with this id. */
     CompletableFuture<Outcome> deleteTopic(UUID id);
 
-    /**
-     * Changes the settings of a topic.
-     *
-     * @param change returns the new settings for the current ones; called by the controller's thread, throws if they
-     *     are invalid
-     */
-    CompletableFuture<Outcome> configureTopic(
-            String name, UnaryOperator<Map<String, String>> change, boolean validateOnly);
+    /** Changes the settings of a topic. */
+    CompletableFuture<Outcome> configureTopic(String name, ConfigUpdate update, boolean validateOnly);
 
     /**
      * Changes dynamic broker settings.
      *
      * @param broker this node's id, or empty for the default of all brokers
-     * @param change returns the new settings for the current ones; called by the controller's thread, throws if they
-     *     are invalid
      */
-    CompletableFuture<Outcome> configureBroker(
-            String broker, UnaryOperator<Map<String, String>> change, boolean validateOnly);
+    CompletableFuture<Outcome> configureBroker(String broker, ConfigUpdate update, boolean validateOnly);
 
-    /**
-     * Changes the settings of a consumer group. The group coordinator reads them from the {@link ClusterImage}.
-     *
-     * @param change returns the new settings for the current ones; called by the controller's thread, throws if they
-     *     are invalid
-     */
-    CompletableFuture<Outcome> configureGroup(
-            String group, UnaryOperator<Map<String, String>> change, boolean validateOnly);
+    /** Changes the settings of a consumer group. The group coordinator reads them from the image. */
+    CompletableFuture<Outcome> configureGroup(String group, ConfigUpdate update, boolean validateOnly);
 
     /**
      * Changes the level of the feature {@code transaction.version}. The caller has already checked that the level is

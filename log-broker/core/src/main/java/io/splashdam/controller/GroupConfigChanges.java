@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 
 /**
  * Changes the settings of consumer groups. Checks each request before it is passed to the {@link Controller}. As in
@@ -30,22 +29,21 @@ public final class GroupConfigChanges {
 
     /** Applies the changes in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String group, List<ConfigChange> changes, boolean validateOnly) {
-        return change(group, own -> changed(own, changes), validateOnly);
+        return change(group, new ConfigUpdate(changes, own -> changed(own, changes)), validateOnly);
     }
 
     /** Replaces all settings of the group by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String group, Map<String, String> configs, boolean validateOnly) {
         List<ConfigChange> changes = new ArrayList<>();
         configs.forEach((name, value) -> changes.add(new ConfigChange(ConfigChange.Op.SET, name, value)));
-        return change(group, own -> changed(Map.of(), changes), validateOnly);
+        return change(group, ConfigUpdate.replacement(() -> changed(Map.of(), changes)), validateOnly);
     }
 
     private Map<String, String> changed(Map<String, String> own, List<ConfigChange> changes) {
         return ConsumerGroupTimes.changed(config.current().group().consumer(), own, changes);
     }
 
-    private CompletableFuture<Outcome> change(
-            String group, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
+    private CompletableFuture<Outcome> change(String group, ConfigUpdate update, boolean validateOnly) {
         if (group.isEmpty() || group.length() > MAX_ID_CHARS) {
             return CompletableFuture.completedFuture(new Outcome(
                     ErrorCode.INVALID_REQUEST,
@@ -55,6 +53,6 @@ public final class GroupConfigChanges {
                             : "The group id is too long. The maximum is " + MAX_ID_CHARS + " characters.",
                     null));
         }
-        return controller.configureGroup(group, change, validateOnly);
+        return controller.configureGroup(group, update, validateOnly);
     }
 }

@@ -11,12 +11,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,12 +86,11 @@ public final class LocalController implements Controller {
     }
 
     @Override
-    public CompletableFuture<Outcome> createTopic(
-            String name, int partitions, Map<String, String> configs, boolean validateOnly) {
+    public CompletableFuture<Outcome> createTopic(Topics.NewTopic topic, boolean validateOnly) {
         return change(
                 validateOnly,
-                () -> shard.create(topicIds.get(), name, partitions, configs),
-                () -> shard.image().topic(name));
+                () -> shard.create(topicIds.get(), topic.name(), topic.partitions(), topic.configs()),
+                () -> shard.image().topic(topic.name()));
     }
 
     @Override
@@ -111,24 +108,21 @@ public final class LocalController implements Controller {
     }
 
     @Override
-    public CompletableFuture<Outcome> configureTopic(
-            String name, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
+    public CompletableFuture<Outcome> configureTopic(String name, ConfigUpdate update, boolean validateOnly) {
         return change(
                 validateOnly,
-                () -> shard.configure(name, change),
+                () -> shard.configure(name, update.result()),
                 () -> shard.image().topic(name));
     }
 
     @Override
-    public CompletableFuture<Outcome> configureBroker(
-            String broker, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
-        return change(validateOnly, () -> shard.configureBroker(broker, change), () -> null);
+    public CompletableFuture<Outcome> configureBroker(String broker, ConfigUpdate update, boolean validateOnly) {
+        return change(validateOnly, () -> shard.configureBroker(broker, update.result()), () -> null);
     }
 
     @Override
-    public CompletableFuture<Outcome> configureGroup(
-            String group, UnaryOperator<Map<String, String>> change, boolean validateOnly) {
-        return change(validateOnly, () -> shard.configureGroup(group, change), () -> null);
+    public CompletableFuture<Outcome> configureGroup(String group, ConfigUpdate update, boolean validateOnly) {
+        return change(validateOnly, () -> shard.configureGroup(group, update.result()), () -> null);
     }
 
     @Override

@@ -179,11 +179,8 @@ final class MetadataShard {
             return MetadataDecision.refuse(ErrorCode.INVALID_REPLICA_ASSIGNMENT, badAssignment);
         }
         if (topic.isInternal()) {
-            return MetadataDecision.refuse(
-                    ErrorCode.INVALID_REQUEST,
-                    "Topic '" + name
-                            + "' cannot get more partitions: the partition of a group or a transactional id"
-                            + " depends on their number.");
+            Outcome refusal = Topics.cannotGrow(name);
+            return MetadataDecision.refuse(refusal.error(), refusal.message());
         }
         return MetadataDecision.append(
                 new PartitionsAdded(topic.id(), total), new PartitionsAdded(topic.id(), topic.partitions()));

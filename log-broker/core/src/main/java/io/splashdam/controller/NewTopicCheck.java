@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The order of the checks is the same as in Kafka's controller: name, existing topics, settings, then replicas and
  * partitions. Clients depend on this order. For example, Kafka Connect requests a replication factor of 3 and expects
  * TOPIC_ALREADY_EXISTS if its topics exist.
+ *
+ * <p>In a cluster, the checks against existing topics and brokers are left to the controller, because this broker's
+ * image may be behind.
  */
 final class NewTopicCheck {
     private static final int DEFAULT = -1;
@@ -31,15 +34,14 @@ final class NewTopicCheck {
     /** Returns the error of an invalid request, or null if the request is valid. */
     static @Nullable Outcome check(NewTopic request, ClusterImage image, BrokerConfig broker) {
         Outcome refusal = checkName(request.name());
-        if (refusal == null) {
+        if (refusal == null && !image.isCluster()) {
             refusal = checkExisting(request.name(), image);
         }
         if (refusal == null) {
             refusal = checkConfigs(request.configs(), broker);
         }
         if (refusal == null) {
-            refusal =
-                    request.assignments().isEmpty() ? checkCounts(request) : checkAssignments(request, image.nodeId());
+            refusal = request.assignments().isEmpty() ? checkCounts(request, image) : checkAssignments(request, image);
         }
         return refusal;
     }
@@ -89,7 +91,7 @@ final class NewTopicCheck {
         }
     }
 
-    private static @Nullable Outcome checkCounts(NewTopic request) {
+    private static @Nullable Outcome checkCounts(NewTopic request, ClusterImage image) {
         int replicas = request.replicationFactor();
         int partitions = request.partitions();
         if (replicas == 0 || replicas < DEFAULT) {
@@ -105,14 +107,14 @@ final class NewTopicCheck {
         if (partitions > Topics.MAX_NEW_PARTITIONS_PER_REQUEST) {
             return Topics.tooMany(partitions);
         }
-        return replicas <= 1
+        return replicas <= 1 || image.isCluster()
                 ? null
                 : refused(
                         ErrorCode.INVALID_REPLICATION_FACTOR,
                         "Replication factor was " + replicas + ", but there is 1 broker; use 1.");
     }
 
-    private static @Nullable Outcome checkAssignments(NewTopic request, int nodeId) {
+    private static @Nullable Outcome checkAssignments(NewTopic request, ClusterImage image) {
         if (request.partitions() != DEFAULT || request.replicationFactor() != DEFAULT) {
             return refused(
                     ErrorCode.INVALID_REQUEST,
@@ -123,9 +125,9 @@ final class NewTopicCheck {
             if (!partitions.add(assignment.partition())) {
                 return badAssignment("Partition " + assignment.partition() + " is assigned more than once.");
             }
-            if (!assignment.brokers().equals(List.of(nodeId))) {
+            if (!image.isCluster() && !assignment.brokers().equals(List.of(image.nodeId()))) {
                 return badAssignment("Partition " + assignment.partition() + " is assigned to brokers "
-                        + assignment.brokers() + ", but the only broker is " + nodeId + ".");
+                        + assignment.brokers() + ", but the only broker is " + image.nodeId() + ".");
             }
         }
         for (int partition = 0; partition < partitions.size(); partition++) {

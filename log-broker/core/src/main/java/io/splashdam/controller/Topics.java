@@ -2,12 +2,15 @@ package io.splashdam.controller;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.Membership;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.ConfigChange;
 import io.splashdam.config.DynamicBrokerConfig;
+import io.splashdam.config.ReplicationDefaults;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.config.TransactionConfig;
 import io.splashdam.controller.Controller.Outcome;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -26,6 +29,9 @@ public final class Topics {
      * request from using up memory and file handles.
      */
     public static final int MAX_NEW_PARTITIONS_PER_REQUEST = 10_000;
+
+    /** The replication factor in a cluster with enough brokers, if neither the request nor a setting specifies one. */
+    public static final int PREFERRED_REPLICATION_FACTOR = 3;
 
     private final Controller controller;
     private final DynamicBrokerConfig config;
@@ -82,7 +88,47 @@ public final class Topics {
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
         }
-        return controller.createTopic(request.name(), partitionsOf(request), request.configs(), validateOnly);
+        // The controller and the brokers of Apache Kafka do not understand units, such as 7d.
+        Map<String, String> configs = image.get().isCluster()
+                ? TopicConfig.of(config.current(), request.configs()).overrides()
+                : request.configs();
+        NewTopic complete = new NewTopic(
+                request.name(),
+                partitionsOf(request),
+                specifiedReplicationFactor(request),
+                configs,
+                request.assignments());
+        return controller.createTopic(complete, validateOnly);
+    }
+
+    /** Returns the number of replicas that each partition would get by this request. */
+    public int replicationFactorOf(NewTopic request) {
+        int specified = specifiedReplicationFactor(request);
+        return specified == -1 ? automaticReplicationFactor(image.get()) : specified;
+    }
+
+    /** Returns the replication factor if nothing specifies one. Brokers that are offline count too. */
+    public static int automaticReplicationFactor(ClusterImage image) {
+        Membership membership = image.membership();
+        return membership == null
+                ? 1
+                : Math.min(PREFERRED_REPLICATION_FACTOR, membership.brokers().size());
+    }
+
+    /** Returns the replication factor of the request or the settings, or -1 if neither has one. */
+    private int specifiedReplicationFactor(NewTopic request) {
+        if (!request.assignments().isEmpty()) {
+            return request.assignments().get(0).brokers().size();
+        }
+        if (request.replicationFactor() != -1 || !image.get().isCluster()) {
+            return request.replicationFactor();
+        }
+        ReplicationDefaults defaults = config.current().replicationDefaults();
+        return switch (request.name()) {
+            case ClusterImage.OFFSETS_TOPIC -> defaults.offsetsTopicFactor();
+            case ClusterImage.TRANSACTIONS_TOPIC -> defaults.transactionsTopicFactor();
+            default -> defaults.factor();
+        };
     }
 
     /** Returns the number of partitions that a topic would get by this request. */
@@ -121,13 +167,22 @@ public final class Topics {
     /** Applies changes to the settings of a topic, in their order. Other settings stay as they are. */
     public CompletableFuture<Outcome> alterConfigs(String name, List<ConfigChange> changes, boolean validateOnly) {
         return controller.configureTopic(
-                name, now -> TopicConfig.of(config.current(), now).with(changes).overrides(), validateOnly);
+                name,
+                new ConfigUpdate(
+                        changes,
+                        now -> TopicConfig.of(config.current(), now)
+                                .with(changes)
+                                .overrides()),
+                validateOnly);
     }
 
     /** Replaces all settings of the topic by {@code configs}. */
     public CompletableFuture<Outcome> replaceConfigs(String name, Map<String, String> configs, boolean validateOnly) {
         return controller.configureTopic(
-                name, now -> TopicConfig.of(config.current(), configs).overrides(), validateOnly);
+                name,
+                ConfigUpdate.replacement(
+                        () -> TopicConfig.of(config.current(), configs).overrides()),
+                validateOnly);
     }
 
     /**
@@ -138,7 +193,20 @@ public final class Topics {
      */
     public CompletableFuture<Outcome> addPartitions(
             String name, int total, @Nullable List<List<Integer>> assignments, boolean validateOnly) {
+        TopicImage topic = image.get().topic(name);
+        // Kafka's controller would accept this. A single node refuses it after its other checks.
+        if (topic != null && topic.isInternal() && image.get().isCluster()) {
+            return CompletableFuture.completedFuture(cannotGrow(name));
+        }
         return controller.addPartitions(name, total, assignments, validateOnly);
+    }
+
+    static Outcome cannotGrow(String internalTopic) {
+        return refused(
+                ErrorCode.INVALID_REQUEST,
+                "Topic '" + internalTopic
+                        + "' cannot get more partitions: the partition of a group or a transactional id"
+                        + " depends on their number.");
     }
 
     /**
@@ -165,17 +233,22 @@ public final class Topics {
                 "compression.type", "producer",
                 "segment.bytes", String.valueOf(config.current().group().offsetsTopicSegmentBytes()));
         return findOrCreate(new NewTopic(
-                ClusterImage.OFFSETS_TOPIC, config.current().group().offsetsTopicPartitions(), 1, configs));
+                ClusterImage.OFFSETS_TOPIC, config.current().group().offsetsTopicPartitions(), -1, configs));
     }
 
     /** Creates {@code __transaction_state} if it does not exist. Called when the topic is needed for the first time. */
     public CompletableFuture<Outcome> findOrCreateTransactions() {
         TransactionConfig transaction = config.current().transaction();
-        Map<String, String> configs = Map.of(
+        Map<String, String> configs = new HashMap<>(Map.of(
                 "cleanup.policy", "compact",
                 "compression.type", "uncompressed",
-                "segment.bytes", String.valueOf(transaction.topicSegmentBytes()));
-        return findOrCreate(new NewTopic(ClusterImage.TRANSACTIONS_TOPIC, transaction.topicPartitions(), 1, configs));
+                "segment.bytes", String.valueOf(transaction.topicSegmentBytes())));
+        if (image.get().isCluster()) {
+            int minIsr = config.current().replicationDefaults().transactionsTopicMinIsr();
+            configs.put("min.insync.replicas", String.valueOf(minIsr));
+            configs.put("unclean.leader.election.enable", "false");
+        }
+        return findOrCreate(new NewTopic(ClusterImage.TRANSACTIONS_TOPIC, transaction.topicPartitions(), -1, configs));
     }
 
     private CompletableFuture<Outcome> findOrCreate(NewTopic request) {

@@ -1,0 +1,182 @@
+package io.splashdam.forward;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.TransactionVersion;
+import io.splashdam.controller.ConfigUpdate;
+import io.splashdam.controller.Controller;
+import io.splashdam.controller.FeatureChange;
+import io.splashdam.controller.Topics.NewTopic;
+import io.splashdam.shaded.kafka.common.Uuid;
+import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData;
+import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
+import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import io.splashdam.shaded.kafka.common.message.CreatePartitionsResponseData;
+import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData;
+import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import io.splashdam.shaded.kafka.common.message.DeleteTopicsResponseData;
+import io.splashdam.shaded.kafka.common.message.UpdateFeaturesRequestData;
+import io.splashdam.shaded.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
+import io.splashdam.shaded.kafka.common.message.UpdateFeaturesResponseData;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the metadata of a cluster by sending Kafka's requests to its active controller. A change completes when this
+ * broker has applied it, so the caller can use a new topic at once. If the broker is far behind, a committed change
+ * completes after a limited time, and the outcome may lack the topic. Thread-safe.
+ */
+public final class ForwardingController implements Controller {
+    /** The time that the controller may take for a request. */
+    static final int TIMEOUT_MS = 30_000;
+
+    private static final short DELETE_TOPICS_VERSION = 6;
+    private static final short CREATE_PARTITIONS_VERSION = 3;
+    private static final short UPDATE_FEATURES_VERSION = 2;
+
+    private final ControllerClient client;
+    private final PublishedImage published;
+    private final TopicCreation creation;
+    private final ConfigForwarding configs;
+    private final Supplier<CompletableFuture<Long>> nextProducerId;
+
+    /**
+     * Creates the controller for a broker that has just registered.
+     *
+     * @param forward sends the header and body of a request to the active controller, and returns those of the response
+     * @param published returns the last image that this broker has applied
+     * @param nextProducerId returns an id from the block that the controller has allocated to this broker
+     */
+    public ForwardingController(
+            Function<ByteBuffer, CompletableFuture<ByteBuffer>> forward,
+            Supplier<ClusterImage> published,
+            Supplier<CompletableFuture<Long>> nextProducerId) {
+        this.client = new ControllerClient(forward);
+        this.published = new PublishedImage(published);
+        this.creation = new TopicCreation(client, this.published);
+        this.configs = new ConfigForwarding(client, this.published);
+        this.nextProducerId = nextProducerId;
+    }
+
+    @Override
+    public long committedChanges() {
+        return Objects.requireNonNull(published.current().membership()).metadataOffset() + 1;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> createTopic(NewTopic topic, boolean validateOnly) {
+        return creation.create(topic, validateOnly);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> deleteTopic(String name) {
+        return delete(new DeleteTopicState().setName(name));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> deleteTopic(UUID id) {
+        return delete(
+                new DeleteTopicState().setTopicId(new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits())));
+    }
+
+    private CompletableFuture<Outcome> delete(DeleteTopicState topic) {
+        ClusterImage before = published.current();
+        var request = new DeleteTopicsRequestData().setTopics(List.of(topic)).setTimeoutMs(TIMEOUT_MS);
+        return client.call(request, DELETE_TOPICS_VERSION, DeleteTopicsResponseData.class, response -> {
+            var result = response.responses().iterator().next();
+            UUID id = new UUID(
+                    result.topicId().getMostSignificantBits(), result.topicId().getLeastSignificantBits());
+            Outcome outcome = ControllerClient.outcomeOf(result.errorCode(), result.errorMessage());
+            return published.awaitChange(with(outcome, before.topic(id)), false, image -> image.topic(id) == null);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Outcome> addPartitions(
+            String name, int total, @Nullable List<List<Integer>> assignments, boolean validateOnly) {
+        var topic = new CreatePartitionsTopic()
+                .setName(name)
+                .setCount(total)
+                .setAssignments(assignments == null ? null : toWire(assignments));
+        var request =
+                new CreatePartitionsRequestData().setValidateOnly(validateOnly).setTimeoutMs(TIMEOUT_MS);
+        request.topics().add(topic);
+        return client.call(request, CREATE_PARTITIONS_VERSION, CreatePartitionsResponseData.class, response -> {
+            var result = response.results().get(0);
+            Outcome outcome = ControllerClient.outcomeOf(result.errorCode(), result.errorMessage());
+            return withTopic(
+                    name,
+                    validateOnly,
+                    published.awaitChange(outcome, validateOnly, image -> partitionCount(image, name) >= total));
+        });
+    }
+
+    private static List<CreatePartitionsAssignment> toWire(List<List<Integer>> assignments) {
+        return assignments.stream()
+                .map(brokers -> new CreatePartitionsAssignment().setBrokerIds(brokers))
+                .toList();
+    }
+
+    private static int partitionCount(ClusterImage image, String name) {
+        TopicImage topic = image.topic(name);
+        return topic == null ? 0 : topic.partitions();
+    }
+
+    @Override
+    public CompletableFuture<Outcome> configureTopic(String name, ConfigUpdate update, boolean validateOnly) {
+        return withTopic(name, validateOnly, configs.configure(ConfigResource.topic(name), update, validateOnly));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> configureBroker(String broker, ConfigUpdate update, boolean validateOnly) {
+        return configs.configure(ConfigResource.broker(broker), update, validateOnly);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> configureGroup(String group, ConfigUpdate update, boolean validateOnly) {
+        return configs.configure(ConfigResource.group(group), update, validateOnly);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> setTransactionVersion(int level, FeatureChange how, boolean validateOnly) {
+        byte upgradeType = switch (how) {
+            case UPGRADE -> 1;
+            case SAFE_DOWNGRADE -> 2;
+            case UNSAFE_DOWNGRADE -> 3;
+        };
+        var request =
+                new UpdateFeaturesRequestData().setValidateOnly(validateOnly).setTimeoutMs(TIMEOUT_MS);
+        request.featureUpdates()
+                .add(new FeatureUpdateKey()
+                        .setFeature(TransactionVersion.FEATURE)
+                        .setMaxVersionLevel((short) level)
+                        .setUpgradeType(upgradeType));
+        return client.call(request, UPDATE_FEATURES_VERSION, UpdateFeaturesResponseData.class, response -> {
+            Outcome outcome = ControllerClient.outcomeOf(response.errorCode(), response.errorMessage());
+            return published.awaitChange(
+                    outcome, validateOnly, image -> image.features().transactionVersion() == level);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Long> nextProducerId() {
+        return nextProducerId.get();
+    }
+
+    private CompletableFuture<Outcome> withTopic(String name, boolean validateOnly, CompletableFuture<Outcome> change) {
+        return validateOnly
+                ? change
+                : change.thenApply(outcome -> with(outcome, published.current().topic(name)));
+    }
+
+    private static Outcome with(Outcome outcome, @Nullable TopicImage topic) {
+        return outcome.isDone() ? new Outcome(ErrorCode.NONE, "", topic) : outcome;
+    }
+}
