@@ -40,7 +40,7 @@ class ArchitectureTest {
             Set.of("coordinator.group.offset"),
             Set.of("coordinator.group.consumer"),
             Set.of("coordinator.group.classic"),
-            Set.of("coordinator", "coordinator.assignor", "quorum"),
+            Set.of("coordinator", "coordinator.assignor", "quorum", "follower"),
             Set.of("ring"),
             Set.of("partition", "config"),
             Set.of("log.directory", "replication"),

@@ -36,6 +36,8 @@ class ArchitectureTest {
             .definedBy("io.splashdam.console..")
             .layer("forward")
             .definedBy("io.splashdam.forward..")
+            .layer("peer")
+            .definedBy("io.splashdam.peer..")
             .layer("wire")
             .definedBy("io.splashdam.wire..")
             .layer("net")
@@ -46,21 +48,24 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("server")
             .whereLayer("forward")
             .mayOnlyBeAccessedByLayers("api")
+            .whereLayer("peer")
+            .mayNotBeAccessedByAnyLayer()
             .whereLayer("console")
             .mayOnlyBeAccessedByLayers("server")
             .whereLayer("wire")
             .mayOnlyBeAccessedByLayers("api")
             .whereLayer("net")
-            .mayOnlyBeAccessedByLayers("wire", "api", "console", "server");
+            .mayOnlyBeAccessedByLayers("wire", "api", "console", "server", "peer");
 
     @ArchTest
     static final ArchRule noCircles =
             slices().matching("io.splashdam.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule nettyIsForNetWireAndConsole = noClasses()
+    static final ArchRule nettyIsForTheNetworkPackages = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.net..", "io.splashdam.wire..", "io.splashdam.console..")
+            .resideOutsideOfPackages(
+                    "io.splashdam.net..", "io.splashdam.wire..", "io.splashdam.console..", "io.splashdam.peer..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..")
@@ -85,7 +90,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule kafkaIsForWireAndApi = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.wire..", "io.splashdam.api..", "io.splashdam.forward..")
+            .resideOutsideOfPackages(
+                    "io.splashdam.wire..", "io.splashdam.api..", "io.splashdam.forward..", "io.splashdam.peer..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(KAFKA);

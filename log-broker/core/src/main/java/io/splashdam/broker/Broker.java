@@ -11,7 +11,6 @@ import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.BrokerConfigChanges;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.GroupConfigChanges;
-import io.splashdam.controller.LocalController;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.group.GroupCoordinator;
@@ -19,16 +18,14 @@ import io.splashdam.coordinator.transaction.MarkerWriter;
 import io.splashdam.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.TransactionalProducers;
-import io.splashdam.log.LogConfig;
 import io.splashdam.log.LogDirectoryConfig;
-import io.splashdam.log.TopicIdPartition;
 import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.log.disk.Disk;
 import io.splashdam.log.recovery.RecoveryReport;
 import io.splashdam.observe.Metrics;
+import io.splashdam.partition.LeadershipListener;
 import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
-import io.splashdam.quorum.LocalQuorum;
 import io.splashdam.ring.DisruptorRing;
 import io.splashdam.ring.InlineRing;
 import io.splashdam.ring.Ring;
@@ -37,10 +34,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -52,7 +46,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements a single-node broker. Creates all components in dependency order and closes them in the reverse order. All
+ * Implements a broker. Creates all components in dependency order and closes them in the reverse order. All
  * public methods may be called by any thread.
  */
 public final class Broker implements AutoCloseable {
@@ -65,7 +59,8 @@ public final class Broker implements AutoCloseable {
     private final RecoveryReport recoveryReport;
     private final Partitions partitions = new Partitions();
     private final Ring ring;
-    private final LocalController controller;
+    private final NodeMode mode;
+    private final Controller controller;
     private final Topics topics;
     private final BrokerConfigChanges brokerConfigChanges;
     private final GroupConfigChanges groupSettings;
@@ -96,8 +91,10 @@ public final class Broker implements AutoCloseable {
             Threads threads,
             InstantSource clock,
             RandomGenerator random,
+            @Nullable ControlPlane controlPlane,
             Deque<AutoCloseable> toClose)
             throws IOException {
+        mode = controlPlane == null ? new SingleNode(random, toClose) : new ClusterNode(config, controlPlane, toClose);
         this.config = new DynamicBrokerConfig(config);
         this.clock = clock;
         this.toClose = toClose;
@@ -106,19 +103,16 @@ public final class Broker implements AutoCloseable {
                 ? FileDescriptors.of(FileDescriptors.UNLIMITED, 0, maxConnections(config))
                 : FileDescriptors.ofProcess(maxConnections(config));
         SnapshotRequests.refuseIncompleteRestore(disk);
-        directory = closeOnShutdown(LogDirectory.open(disk, directoryConfig(config, descriptors), clock, random));
+        directory = closeOnShutdown(
+                LogDirectory.open(disk, mode.directoryConfig(directoryConfig(config, descriptors)), clock, random));
         SnapshotRequests.deleteOld(directory);
         monitoring.onDirectoryOpened(directory);
-        LocalQuorum quorum = closeOnShutdown(LocalQuorum.open(disk));
-        ExecutorService metadataThread = Executors.newSingleThreadExecutor(task -> daemon(task, "splashdam-metadata"));
-        controller = new LocalController(
-                metadataThread, quorum, directory.clusterId(), directory.nodeId(), () -> topicId(random));
-        image = controller.load();
+        NodeMode.Loaded loaded = mode.load(directory, this::image);
+        controller = loaded.controller();
+        image = loaded.image();
         this.config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));
         BrokerConfig effective = this.config.current();
-        recoveryReport = directory.recover(expectedLogs(image, effective), image::isDeleted);
-        image.topics()
-                .forEach(topic -> Replicas.registerRecovered(topic, image, directory, partitions, monitoring.topics()));
+        recoveryReport = directory.recover(Replicas.expectedLogs(image, effective), loaded.isObsolete());
         monitoring.onRecovered(recoveryReport, descriptors);
 
         RingLimits limits = RingLimits.of(config.ring().slots(), config.ring().maxBytes());
@@ -132,16 +126,14 @@ public final class Broker implements AutoCloseable {
         groups = closeOnShutdown(groupCoordinator(random));
         markers = new TransactionMarkers(this::image, partitions, ring, groups, clock);
         transactions = closeOnShutdown(transactionCoordinator());
-        controller.setListener(new Replicas(
-                directory,
-                this.config,
-                partitions,
-                ring,
-                image,
-                this::publish,
-                groups::onTopicDeleted,
-                monitoring.topics()));
-        toClose.push(() -> stop(metadataThread));
+        LocalStorage storage = new LocalStorage(directory, partitions, ring, this.config, monitoring.topics());
+        mode.start(storage, image, this::publish, groups::onTopicDeleted, new LeadershipListener() {
+            @Override
+            public void onElected(Partition partition) {}
+
+            @Override
+            public void onResigned(Partition partition) {}
+        });
         groups.start(this::readClocks);
         transactions.start(this::readClocks);
         client = new LocalClient(
@@ -172,7 +164,7 @@ public final class Broker implements AutoCloseable {
                         directory.writeOutage(),
                         () -> config().storage().producerIdExpirationMs())
                 .every(config.storage().retentionCheckIntervalMs(), timer);
-        SnapshotRequests.serve(directory, ring, metadataThread, timer);
+        mode.serveBackups(storage, timer);
         monitoring.onComponentsStarted(directory, ring, groups, transactions);
     }
 
@@ -187,9 +179,25 @@ public final class Broker implements AutoCloseable {
     public static Broker start(
             BrokerConfig config, Disk disk, Threads threads, InstantSource clock, RandomGenerator random)
             throws IOException {
+        return start(config, disk, threads, clock, random, null);
+    }
+
+    /**
+     * Starts a broker with a given connection to the controllers of its cluster. It stays fenced until {@link #markReady}.
+     *
+     * @param controlPlane is closed by the broker, also if the start fails; null for a single node
+     */
+    public static Broker start(
+            BrokerConfig config,
+            Disk disk,
+            Threads threads,
+            InstantSource clock,
+            RandomGenerator random,
+            @Nullable ControlPlane controlPlane)
+            throws IOException {
         Deque<AutoCloseable> toClose = new ArrayDeque<>();
         try {
-            return new Broker(config, disk, threads, clock, random, toClose);
+            return new Broker(config, disk, threads, clock, random, controlPlane, toClose);
         } catch (IOException | RuntimeException e) {
             toClose.forEach(Broker::closeQuietly);
             throw e;
@@ -263,7 +271,7 @@ public final class Broker implements AutoCloseable {
 
     private @Nullable Partition partitionOf(String internalTopic, int number) {
         TopicImage topic = image.topic(internalTopic);
-        return topic == null ? null : partitions.of(topic.id(), number);
+        return topic == null ? null : partitions.leader(topic.id(), number);
     }
 
     private ClockReading readClocks() {
@@ -276,28 +284,10 @@ public final class Broker implements AutoCloseable {
         return component;
     }
 
-    private static Thread daemon(Runnable task, String name) {
+    static Thread daemon(Runnable task, String name) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
-    }
-
-    /** Returns a random topic id: a UUID of version 4, which never equals one of the ids that Kafka reserves. */
-    private static UUID topicId(RandomGenerator random) {
-        long high = (random.nextLong() & 0xffffffffffff0fffL) | 0x4000L;
-        long low = (random.nextLong() & 0x3fffffffffffffffL) | 0x8000000000000000L;
-        return new UUID(high, low);
-    }
-
-    private static Map<TopicIdPartition, LogConfig> expectedLogs(ClusterImage image, BrokerConfig config) {
-        Map<TopicIdPartition, LogConfig> expected = new HashMap<>();
-        for (TopicImage topic : image.topics()) {
-            LogConfig logConfig = TopicConfig.of(config, topic.configs()).toLogConfig();
-            for (int partition = 0; partition < topic.partitions(); partition++) {
-                expected.put(new TopicIdPartition(topic.id(), topic.name(), partition), logConfig);
-            }
-        }
-        return expected;
     }
 
     private void publish(ClusterImage changed) {
@@ -339,6 +329,11 @@ public final class Broker implements AutoCloseable {
     /** Returns the controller, which changes the cluster's metadata. */
     public Controller controller() {
         return controller;
+    }
+
+    /** Returns the connection to the controllers of the cluster, or null on a single node. */
+    public @Nullable ControlPlane controlPlane() {
+        return mode.controlPlane();
     }
 
     /** Returns the operations on topics: create, delete, add partitions and change settings. */
@@ -403,9 +398,10 @@ public final class Broker implements AutoCloseable {
 
     /**
      * Marks the broker as ready. Called by the code that started it, once all listeners are open; from then on {@code
-     * /ready} reports success.
+     * /ready} reports success. In a cluster it blocks until the controller has unfenced the broker.
      */
     public void markReady() {
+        mode.awaitReady();
         monitoring.onReady();
     }
 
@@ -456,6 +452,7 @@ public final class Broker implements AutoCloseable {
         closed = true;
         monitoring.onStopping();
         long sinceMs = clock.millis();
+        closeQuietly(mode::beginShutdown);
         synchronized (toClose) {
             while (!toClose.isEmpty()) {
                 closeQuietly(toClose.pop());
@@ -476,7 +473,7 @@ public final class Broker implements AutoCloseable {
      * Waits for running tasks. They are not interrupted, because an interrupt closes the file channels of the segments
      * in use.
      */
-    private static void stop(ExecutorService thread) throws InterruptedException {
+    static void stop(ExecutorService thread) throws InterruptedException {
         thread.shutdown();
         if (!thread.awaitTermination(30, TimeUnit.SECONDS)) {
             log.warn("A background task of the broker did not finish within 30 seconds during shutdown");

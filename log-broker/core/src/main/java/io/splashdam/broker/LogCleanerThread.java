@@ -133,14 +133,12 @@ final class LogCleanerThread implements AutoCloseable {
         LogCleaner cleaner = directory.cleaner();
         long nowMs = clock.millis();
         List<Candidate> due = new ArrayList<>();
-        for (Partition[] topic : partitions.all()) {
-            for (Partition partition : topic) {
-                PartitionLog each = partition.log();
-                if (each.config().compact() && !partition.isClosed() && !damaged.contains(each)) {
-                    CleanablePart part = partOf(partition, cleaner, nowMs);
-                    if (part != null && cleaner.isDue(each, part)) {
-                        due.add(new Candidate(partition, part));
-                    }
+        for (Partition partition : partitions.all()) {
+            PartitionLog each = partition.log();
+            if (each.config().compact() && !partition.isClosed() && !damaged.contains(each)) {
+                CleanablePart part = partOf(partition, cleaner, nowMs);
+                if (part != null && cleaner.isDue(each, part)) {
+                    due.add(new Candidate(partition, part));
                 }
             }
         }
@@ -160,7 +158,7 @@ final class LogCleanerThread implements AutoCloseable {
 
     private boolean clean(Candidate candidate) {
         Partition partition = candidate.partition();
-        CleaningSnapshot view = snapshotOf(partition.log());
+        CleaningSnapshot view = snapshotOf(partition);
         if (view == null) {
             return false;
         }
@@ -194,7 +192,7 @@ final class LogCleanerThread implements AutoCloseable {
 
     private void handleFailure(Partition partition, Exception e) {
         if (partition.isClosed()) {
-            // The partition was deleted in the meantime.
+            // The partition was deleted or truncated in the meantime.
             return;
         }
         if (e instanceof CorruptLogException || e instanceof RuntimeException) {
@@ -207,11 +205,12 @@ final class LogCleanerThread implements AutoCloseable {
 
     /**
      * Requests the state of the log from the append thread. Returns null if the ring is full or does not respond in
-     * time.
+     * time, or if the partition is closed.
      */
-    private @Nullable CleaningSnapshot snapshotOf(PartitionLog of) {
-        CompletableFuture<CleaningSnapshot> future = new CompletableFuture<>();
-        AppendTask snapshotTask = nowMs -> future.complete(of.cleaningSnapshot());
+    private @Nullable CleaningSnapshot snapshotOf(Partition partition) {
+        CompletableFuture<@Nullable CleaningSnapshot> future = new CompletableFuture<>();
+        AppendTask snapshotTask = nowMs ->
+                future.complete(partition.isClosed() ? null : partition.log().cleaningSnapshot());
         if (!ring.tryRun(snapshotTask)) {
             return null;
         }

@@ -36,11 +36,9 @@ final class Maintenance {
     }
 
     void run() {
-        for (Partition[] topic : partitions.all()) {
-            for (Partition partition : topic) {
-                // A full ring rejects the task. The next round repeats it.
-                ring.tryRun(nowMs -> maintain(partition, nowMs));
-            }
+        for (Partition partition : partitions.all()) {
+            // A full ring rejects the task. The next round repeats it.
+            ring.tryRun(nowMs -> maintain(partition, nowMs));
         }
     }
 

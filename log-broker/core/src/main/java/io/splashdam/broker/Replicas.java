@@ -2,10 +2,13 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.MetadataListener;
+import io.splashdam.log.LogConfig;
 import io.splashdam.log.PartitionLog;
 import io.splashdam.log.TopicIdPartition;
 import io.splashdam.log.directory.LogDirectory;
@@ -15,14 +18,19 @@ import io.splashdam.partition.Partitions;
 import io.splashdam.ring.Ring;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Creates, reconfigures and deletes the partitions of this broker, by comparing each new image of the metadata with the
- * published one. An image is published when all its partitions are open. Called on the controller's thread.
+ * published one. An image is published when all its partitions are open. Called by one thread at a time.
  */
 final class Replicas implements MetadataListener {
     private static final Logger log = LoggerFactory.getLogger(Replicas.class);
@@ -34,58 +42,91 @@ final class Replicas implements MetadataListener {
     private final Consumer<ClusterImage> publisher;
     private final Consumer<String> topicDeleted;
     private final TopicMetrics traffic;
+    private final BiFunction<PartitionLog, PartitionImage, Partition> opener;
     private ClusterImage published;
 
+    /** Manages the partitions of a single node, which leads all of them. */
+    static Replicas ofSingleNode(
+            LocalStorage storage,
+            ClusterImage published,
+            Consumer<ClusterImage> publisher,
+            Consumer<String> topicDeleted) {
+        return new Replicas(storage, published, publisher, topicDeleted, (opened, state) -> {
+            Partition partition = new Partition(opened, state.leaderEpoch());
+            partition.setTrafficListener(storage.traffic().of(partition.topic()));
+            return partition;
+        });
+    }
+
+    /**
+     * Opens the partitions of the logs that the directory has recovered for the {@code published} image.
+     *
+     * @param opener creates the partition of a recovered or new log
+     */
     Replicas(
-            LogDirectory directory,
-            DynamicBrokerConfig config,
-            Partitions partitions,
-            Ring ring,
+            LocalStorage storage,
             ClusterImage published,
             Consumer<ClusterImage> publisher,
             Consumer<String> topicDeleted,
-            TopicMetrics traffic) {
-        this.directory = directory;
-        this.config = config;
-        this.partitions = partitions;
-        this.ring = ring;
+            BiFunction<PartitionLog, PartitionImage, Partition> opener) {
+        this.directory = storage.directory();
+        this.config = storage.config();
+        this.partitions = storage.partitions();
+        this.ring = storage.ring();
+        this.traffic = storage.traffic();
         this.published = published;
         this.publisher = publisher;
         this.topicDeleted = topicDeleted;
-        this.traffic = traffic;
+        this.opener = opener;
+        for (PartitionLog recovered : directory.logs()) {
+            partitions.put(opener.apply(recovered, Objects.requireNonNull(assignmentOf(recovered.id(), published))));
+        }
     }
 
-    /** Registers the partitions of an existing topic, whose logs were opened by the recovery. */
-    static void registerRecovered(
-            TopicImage topic, ClusterImage image, LogDirectory directory, Partitions into, TopicMetrics traffic) {
-        List<Partition> opened = new ArrayList<>(topic.partitions());
-        for (int number = 0; number < topic.partitions(); number++) {
-            PartitionLog log = directory.log(topic.id(), number);
-            if (log == null) {
-                throw new IllegalStateException(
-                        "Expected the log of " + topic.name() + "-" + number + " after recovery");
-            }
-            opened.add(new Partition(log, image.leaderEpoch(topic)));
+    /** Returns the logs that an image assigns to this node, with their settings. */
+    static Map<TopicIdPartition, LogConfig> expectedLogs(ClusterImage image, BrokerConfig config) {
+        Map<TopicIdPartition, LogConfig> expected = new HashMap<>();
+        for (TopicImage topic : image.topics()) {
+            LogConfig logConfig = TopicConfig.of(config, topic.configs()).toLogConfig();
+            assigned(topic, image).forEach(id -> expected.put(id, logConfig));
         }
-        opened.forEach(partition -> partition.setTrafficListener(traffic.of(topic.name())));
-        into.add(topic.id(), opened);
+        return expected;
+    }
+
+    private static List<TopicIdPartition> assigned(TopicImage topic, ClusterImage image) {
+        List<TopicIdPartition> ids = new ArrayList<>();
+        for (int number = 0; number < topic.partitions(); number++) {
+            if (image.partition(topic, number).replicas().contains(image.nodeId())) {
+                ids.add(new TopicIdPartition(topic.id(), topic.name(), number));
+            }
+        }
+        return ids;
+    }
+
+    /** Returns the state of a partition, or null if the image does not assign it to this node. */
+    static @Nullable PartitionImage assignmentOf(TopicIdPartition id, ClusterImage image) {
+        TopicImage topic = image.topic(id.topicId());
+        PartitionImage state =
+                topic == null || id.partition() >= topic.partitions() ? null : image.partition(topic, id.partition());
+        return state != null && state.replicas().contains(image.nodeId()) ? state : null;
     }
 
     @Override
     public void onImage(ClusterImage image) throws IOException {
         ClusterImage before = published;
-        // Deletions come first, because a new topic may need the directory of a deleted one.
-        for (TopicImage topic : before.topics()) {
-            if (image.topic(topic.id()) == null) {
-                publish(published.withoutTopic(topic.id()));
-                deleteTopic(topic);
-            }
-        }
         reconfigure(before, image);
-        for (TopicImage topic : image.topics()) {
-            if (partitions.of(topic.id(), topic.partitions() - 1) == null) {
+        try {
+            // Deletions come first, because a new topic may need the directory of a deleted one.
+            deleteUnassigned(before, image);
+            for (TopicImage topic : image.topics()) {
                 addPartitions(topic, image);
             }
+        } catch (IOException | RuntimeException e) {
+            if (image.isCluster()) {
+                // A cluster does not undo the change, and the other partitions depend on the image.
+                publish(image);
+            }
+            throw e;
         }
         publish(image);
     }
@@ -97,22 +138,28 @@ final class Replicas implements MetadataListener {
 
     /** Opens the logs of a new topic or of new partitions. If this fails, none of them remains. */
     private void addPartitions(TopicImage topic, ClusterImage image) throws IOException {
-        TopicConfig topicConfig = TopicConfig.of(config.current(), topic.configs());
-        int first = partitions.of(topic.id()).length;
-        List<Partition> added = new ArrayList<>(topic.partitions() - first);
+        List<TopicIdPartition> missing = assigned(topic, image);
+        missing.removeIf(id -> partitions.of(id.topicId(), id.partition()) != null);
+        if (missing.isEmpty()) {
+            return;
+        }
+        LogConfig logConfig = TopicConfig.of(config.current(), topic.configs()).toLogConfig();
+        List<Partition> added = new ArrayList<>(missing.size());
         try {
-            for (int number = first; number < topic.partitions(); number++) {
-                TopicIdPartition id = new TopicIdPartition(topic.id(), topic.name(), number);
-                PartitionLog log = directory.create(id, topicConfig.toLogConfig());
-                added.add(new Partition(log, image.leaderEpoch(topic)));
+            for (TopicIdPartition id : missing) {
+                added.add(opener.apply(directory.create(id, logConfig), image.partition(topic, id.partition())));
             }
         } catch (IOException | RuntimeException e) {
             added.forEach(partition -> delete(partition, e));
             throw e;
         }
-        added.forEach(partition -> partition.setTrafficListener(traffic.of(topic.name())));
-        partitions.add(topic.id(), added);
-        log.info(EventLine.of(first == 0 ? "topic.created" : "topic.grown")
+        added.forEach(partitions::put);
+        TopicImage old = published.topic(topic.id());
+        if (old != null && old.partitions() == topic.partitions()) {
+            // The replicas have moved here from another broker.
+            return;
+        }
+        log.info(EventLine.of(old == null ? "topic.created" : "topic.grown")
                 .with("topic", topic.name())
                 .with("id", topic.id())
                 .with("partitions", topic.partitions())
@@ -128,12 +175,35 @@ final class Replicas implements MetadataListener {
         }
     }
 
-    private void deleteTopic(TopicImage topic) throws IOException {
-        for (Partition partition : partitions.remove(topic.id())) {
-            partition.close();
-            AppendOrder.run(ring, nowMs -> {});
-            directory.delete(partition.log());
+    private void deleteUnassigned(ClusterImage before, ClusterImage image) throws IOException {
+        List<TopicImage> deleted = new ArrayList<>(before.topics());
+        deleted.removeIf(topic -> image.topic(topic.id()) != null);
+        deleted.forEach(topic -> publish(published.withoutTopic(topic.id())));
+        List<Partition> unassigned = partitions.all();
+        unassigned.removeIf(each ->
+                assignmentOf(each.log().id(), image) != null && !each.log().isDeleted());
+        try {
+            if (!unassigned.isEmpty()) {
+                deleteReplicas(unassigned, image);
+            }
+        } finally {
+            deleted.forEach(this::onTopicDeleted);
         }
+    }
+
+    private void deleteReplicas(List<Partition> replicas, ClusterImage image) throws IOException {
+        replicas.forEach(Partition::close);
+        ring.runAndWait(nowMs -> {});
+        if (replicas.stream().anyMatch(each -> image.topic(each.topicId()) != null)) {
+            directory.forget(replicas.stream().map(Partition::log).toList());
+        }
+        for (Partition each : replicas) {
+            partitions.remove(each);
+            directory.delete(each.log());
+        }
+    }
+
+    private void onTopicDeleted(TopicImage topic) {
         traffic.removeTopic(topic.name());
         log.info(EventLine.of("topic.deleted")
                 .with("topic", topic.name())
@@ -157,7 +227,7 @@ final class Replicas implements MetadataListener {
             }
         }
         if (!changed.isEmpty()) {
-            AppendOrder.run(ring, nowMs -> changed.forEach(this::configure));
+            ring.runAndWait(nowMs -> changed.forEach(this::configure));
         }
     }
 

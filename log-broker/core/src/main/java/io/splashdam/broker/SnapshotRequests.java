@@ -115,7 +115,7 @@ final class SnapshotRequests {
     private int make() {
         try (DirectorySnapshot snapshot = directory.snapshot()) {
             Path target = folder.begin();
-            AppendOrder.run(ring, nowMs -> snapshot.take());
+            ring.runAndWait(nowMs -> snapshot.take());
             if (directory.isFailed()) {
                 throw new IOException("the data directory has failed: " + directory.failure());
             }

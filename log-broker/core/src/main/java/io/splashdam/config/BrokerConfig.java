@@ -253,6 +253,11 @@ public final class BrokerConfig {
         return cleaning;
     }
 
+    /** Returns the settings of replication between brokers. */
+    public ReplicationConfig replication() {
+        return ReplicationConfig.of(settings);
+    }
+
     /** Returns the limits of fetch requests. */
     public FetchConfig fetch() {
         return fetch;

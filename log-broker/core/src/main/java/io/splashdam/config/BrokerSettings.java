@@ -307,6 +307,44 @@ final class BrokerSettings {
             "The size of the buffers for reading and writing during a compaction. Larger batches get a buffer"
                     + " of their own."));
 
+    // ---- replication
+
+    static final Setting REPLICA_LAG_TIME_MAX_MS = add(Setting.int64(
+            "replica.lag.time.max.ms",
+            MS,
+            "30000",
+            1,
+            NO_LIMIT,
+            "A follower that has not caught up with the leader for this time is removed from the in-sync replicas."));
+    static final Setting REPLICA_FETCH_WAIT_MAX_MS = add(Setting.int32(
+            "replica.fetch.wait.max.ms",
+            MS,
+            "500",
+            1,
+            NO_LIMIT,
+            "How long the fetch request of a follower waits for records; at most half of the lag time is used."));
+    static final Setting REPLICA_FETCH_MAX_BYTES = add(Setting.int32(
+            "replica.fetch.max.bytes",
+            BYTES,
+            "1048576",
+            1,
+            NO_LIMIT,
+            "The maximum size of the records that a follower fetches for one partition, except for the first batch."));
+    static final Setting REPLICA_FETCH_RESPONSE_MAX_BYTES = add(Setting.int32(
+            "replica.fetch.response.max.bytes",
+            BYTES,
+            "10485760",
+            1,
+            NO_LIMIT,
+            "The maximum size of all records that a follower fetches at once, except for the first batch."));
+    static final Setting REPLICA_CHECKPOINT_INTERVAL_MS = add(Setting.int64(
+            "replica.high.watermark.checkpoint.interval.ms",
+            MS,
+            "5000",
+            1,
+            NO_LIMIT,
+            "How often a node of a cluster writes its high watermarks to disk."));
+
     // ---- fetch
 
     static final Setting FETCH_MAX_BYTES = add(Setting.int32(

@@ -26,6 +26,7 @@ public final class TopicConfig {
 
     // These values are needed for each batch, so they are stored as numbers.
     private final int maxMessageBytes;
+    private final int minInSyncReplicas;
     private final int maxDecompressedMessageBytes;
     private final long timestampBeforeMaxMs;
     private final long timestampAfterMaxMs;
@@ -35,6 +36,7 @@ public final class TopicConfig {
         this.broker = broker;
         this.overrides = Map.copyOf(overrides);
         this.maxMessageBytes = settings.int32(TopicSettings.MAX_MESSAGE_BYTES);
+        this.minInSyncReplicas = settings.int32(TopicSettings.MIN_INSYNC_REPLICAS);
         this.maxDecompressedMessageBytes = settings.int32(TopicSettings.MAX_DECOMPRESSED_BYTES);
         this.timestampBeforeMaxMs = settings.int64(TopicSettings.TIMESTAMP_BEFORE_MAX_MS);
         this.timestampAfterMaxMs = settings.int64(TopicSettings.TIMESTAMP_AFTER_MAX_MS);
@@ -219,6 +221,11 @@ public final class TopicConfig {
     /** Returns {@code max.message.bytes}: the maximum size of a batch, as sent by the client. */
     public int maxMessageBytes() {
         return maxMessageBytes;
+    }
+
+    /** Returns {@code min.insync.replicas}. */
+    public int minInSyncReplicas() {
+        return minInSyncReplicas;
     }
 
     /** Returns {@code max.decompressed.message.bytes}. */

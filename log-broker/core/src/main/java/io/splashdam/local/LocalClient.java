@@ -271,7 +271,7 @@ public final class LocalClient {
             try {
                 partition.log().advanceStartOffset(offset);
                 future.complete(partition.startOffset());
-            } catch (IOException | RuntimeException e) {
+            } catch (RuntimeException e) {
                 future.completeExceptionally(new LocalException(
                         ErrorCode.KAFKA_STORAGE_ERROR,
                         "Could not delete the records of " + topic + "-" + number + " before offset " + offset + ": "

@@ -3,16 +3,18 @@ package io.splashdam.log;
 import io.splashdam.log.segment.LogEnd;
 import io.splashdam.log.segment.Segment;
 import java.io.IOException;
+import java.util.Map;
 
 /** Defines what a log needs of the checkpoint of its data directory. */
 public interface LogCheckpoint {
     /**
      * Describes a truncation that has been prepared but not carried out.
      *
+     * @param startOffset where the log will start
      * @param end where the log will end
      * @param finish carries it out, after the checkpoint on the disk has the new end
      */
-    record Truncation(LogEnd end, FileAction finish) {}
+    record Truncation(long startOffset, LogEnd end, FileAction finish) {}
 
     /** Prepares a truncation. Called while no checkpoint is being written. */
     interface TruncationFinder {
@@ -29,8 +31,8 @@ public interface LogCheckpoint {
     /** Marks the log as having data that the next checkpoint must force. */
     void noteDirty(PartitionLog log);
 
-    /** Truncates the log. Returns when the checkpoint on the disk has the new end and the log has been cut. */
-    void truncate(PartitionLog log, TruncationFinder finder) throws IOException;
+    /** Truncates logs. Returns when one checkpoint on the disk has all new ends and the logs have been cut. */
+    void truncate(Map<PartitionLog, TruncationFinder> finders) throws IOException;
 
     /**
      * Deletes the files of a segment below the log's start offset, once the checkpoint on the disk has that start offset and {@code

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     closed first
  * @param forceThreads the number of threads that force segments and the journal in parallel, or 0 to force them one
  *     after the other on the calling thread
+ * @param isReplicated whether the node belongs to a cluster, so that logs may be copies of compacted logs
  */
 public record LogDirectoryConfig(
         int nodeId,
@@ -26,7 +27,8 @@ public record LogDirectoryConfig(
         int journalReferenceBytes,
         long osCheckpointIntervalMs,
         int maxOpenFiles,
-        int forceThreads) {
+        int forceThreads,
+        boolean isReplicated) {
     /** The default of {@code journal.bytes}. */
     public static final long DEFAULT_JOURNAL_BYTES = 64L << 20;
 
@@ -44,6 +46,28 @@ public record LogDirectoryConfig(
         require(osCheckpointIntervalMs >= 1, "os.checkpoint.interval.ms", osCheckpointIntervalMs, "1 or more");
         require(maxOpenFiles >= 1, "max.open.files", maxOpenFiles, "1 or more");
         require(forceThreads >= 0, "force.threads", forceThreads, "0 or more");
+    }
+
+    /** Creates the settings of a single node. */
+    public LogDirectoryConfig(
+            int nodeId,
+            @Nullable String clusterId,
+            long journalBytes,
+            int journalFiles,
+            int journalReferenceBytes,
+            long osCheckpointIntervalMs,
+            int maxOpenFiles,
+            int forceThreads) {
+        this(
+                nodeId,
+                clusterId,
+                journalBytes,
+                journalFiles,
+                journalReferenceBytes,
+                osCheckpointIntervalMs,
+                maxOpenFiles,
+                forceThreads,
+                false);
     }
 
     /** Creates settings with the default values for everything else. */
@@ -66,7 +90,22 @@ public record LogDirectoryConfig(
                 journalReferenceBytes,
                 osCheckpointIntervalMs,
                 files,
-                forceThreads);
+                forceThreads,
+                isReplicated);
+    }
+
+    /** Returns a copy for a node of the given cluster. */
+    public LogDirectoryConfig inCluster(String id) {
+        return new LogDirectoryConfig(
+                nodeId,
+                id,
+                journalBytes,
+                journalFiles,
+                journalReferenceBytes,
+                osCheckpointIntervalMs,
+                maxOpenFiles,
+                forceThreads,
+                true);
     }
 
     /** Returns the size of one journal file. */

@@ -5,6 +5,7 @@ import io.splashdam.log.disk.LogFiles;
 import io.splashdam.log.disk.OpenFiles;
 import io.splashdam.log.segment.Segment;
 import java.io.IOException;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
@@ -15,12 +16,19 @@ public final class LogServices {
     private final OpenFiles files;
     private final RandomGenerator random;
     private final LogCheckpoint checkpoint;
+    private final boolean isReplicated;
 
     /** Creates the services that all logs of a data directory share. */
-    public LogServices(OpenFiles files, RandomGenerator random, LogCheckpoint checkpoint) {
+    public LogServices(OpenFiles files, RandomGenerator random, LogCheckpoint checkpoint, boolean isReplicated) {
+        this.isReplicated = isReplicated;
         this.files = files;
         this.random = random;
         this.checkpoint = checkpoint;
+    }
+
+    /** Returns whether logs may be copies from other brokers. Their offsets may then have gaps anywhere. */
+    public boolean isReplicated() {
+        return isReplicated;
     }
 
     /** Returns the disk of the data directory. */
@@ -53,7 +61,7 @@ public final class LogServices {
     }
 
     void truncate(PartitionLog log, LogCheckpoint.TruncationFinder finder) throws IOException {
-        checkpoint.truncate(log, finder);
+        checkpoint.truncate(Map.of(log, finder));
     }
 
     /**

@@ -27,7 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Implements the log of one partition.
  *
- * <p>Only the append thread changes the log; any thread may read it. A batch passes through three steps. {@link #stage}
+ * <p>The append thread changes the log, or another thread while the log's partition is closed. Any thread may read it.
+ *
+ * <p> A batch passes through three steps. {@link #stage}
  * assigns its offsets. {@link #writeStaged} writes it to a segment, after which it is below {@link #endOffset}. The
  * {@code Journal} or, later, the {@code Checkpointer} makes it durable.
  */
@@ -147,6 +149,19 @@ public final class PartitionLog {
             producers.beginGroup();
         }
         return staged.add(batches, producers, leaderEpoch, config.timestampType(), nowMs);
+    }
+
+    /** Stages batches of the leader like {@link #stage}, but does not change them. Their offsets may have gaps. */
+    public void stageCopied(ByteBuffer batches) {
+        if (staged.isEmpty()) {
+            producers.beginGroup();
+        }
+        staged.addCopied(batches, producers);
+    }
+
+    /** Returns the offset after the last staged or written record. */
+    public long stagedEndOffset() {
+        return staged.nextOffset();
     }
 
     /** Returns the size of the staged batches. */
@@ -340,28 +355,69 @@ public final class PartitionLog {
     public void truncateTo(long offset) throws IOException {
         discardStaged();
         if (offset < endOffset()) {
-            services.truncate(this, () -> planTruncation(offset));
+            services.truncate(this, () -> planTruncation(Math.max(offset, startOffset)));
         }
     }
 
     /**
-     * Determines the new log end and the action that truncates the files. The checkpointer calls this on the append
-     * thread, and writes a checkpoint before it runs the action.
+     * Prepares a truncation for {@link LogCheckpoint#truncate}, which writes a checkpoint before it changes the files. If
+     * the new end is below the log start offset, the log starts again there.
      */
-    private LogCheckpoint.Truncation planTruncation(long offset) throws IOException {
+    public LogCheckpoint.Truncation planTruncation(long offset) throws IOException {
         Segment[] all = segments.all();
-        long kept = Math.max(offset, startOffset);
-        LogEnd newEnd = LogReader.endBefore(all, end, kept);
-        Segment[] keptSegments = Arrays.copyOf(all, LogReader.segmentOf(all, kept) + 1);
-        return new LogCheckpoint.Truncation(newEnd, () -> finishTruncation(keptSegments, newEnd));
+        LogEnd newEnd = LogReader.endBefore(all, end, Math.max(offset, startOffset));
+        if (Math.min(offset, newEnd.offset()) < startOffset) {
+            return planRestart(Math.min(offset, newEnd.offset()));
+        }
+        Segment[] keptSegments = Arrays.copyOf(all, LogReader.segmentOf(all, offset) + 1);
+        return new LogCheckpoint.Truncation(startOffset, newEnd, () -> finishTruncation(keptSegments, newEnd));
+    }
+
+    /** Prepares to replace the whole log by an empty one that starts at {@code offset}. */
+    public LogCheckpoint.Truncation planRestart(long offset) {
+        LogEnd newEnd = inNewSegment(offset);
+        return new LogCheckpoint.Truncation(offset, newEnd, () -> {
+            Segment[] before = segments.all();
+            segments.keep(new Segment[] {newEnd.segment()});
+            startOffset = offset;
+            continueAt(newEnd);
+            producers = new ProducerStates();
+            for (Segment each : before) {
+                services.discard(each);
+            }
+            producerSnapshots.deleteAfter(-1);
+            epochs.replace(LeaderEpochs.NONE);
+            services.disk().forceDirectory(directory);
+        });
+    }
+
+    /** Prepares to continue the log at a higher offset, after a gap that is too large for the indexes of one segment. */
+    public LogCheckpoint.Truncation planSkip(long offset) {
+        LogEnd newEnd = inNewSegment(offset);
+        return new LogCheckpoint.Truncation(startOffset, newEnd, () -> {
+            end.segment().roll();
+            segments.add(newEnd.segment());
+            continueAt(newEnd);
+        });
+    }
+
+    private LogEnd inNewSegment(long offset) {
+        return new LogEnd(
+                offset, Segment.empty(services.files(), directory, offset, checkpointCoverage.checkpointedMs(), 0), 0);
+    }
+
+    private void continueAt(LogEnd newEnd) {
+        end = newEnd;
+        truncations++;
+        staged.clear(newEnd.offset());
+        snapshotPosition = newEnd.position();
     }
 
     private void finishTruncation(Segment[] kept, LogEnd newEnd) throws IOException {
         Segment[] before = segments.all();
-        end = newEnd;
+        continueAt(newEnd);
         beforeAtomic.removeIf(atomic -> atomic.offset() >= newEnd.offset());
         segments.keep(kept);
-        truncations++;
         newEnd.segment().truncate(newEnd.position());
         newEnd.segment().transactions().truncateTo(newEnd.offset());
         for (int i = kept.length; i < before.length; i++) {
@@ -370,8 +426,6 @@ public final class PartitionLog {
         producerSnapshots.deleteAfter(newEnd.offset());
         services.disk().forceDirectory(directory);
         newEnd.segment().file().force();
-        staged.clear(newEnd.offset());
-        snapshotPosition = newEnd.position();
         epochs.replace(epochs.known().truncatedTo(newEnd.offset()));
         producers = producerSnapshots.load(kept, newEnd, newEnd.offset());
     }
@@ -380,7 +434,7 @@ public final class PartitionLog {
      * Advances the log start offset. Returns false if it is already at or above {@code offset}. Segments below it are
      * deleted after the next checkpoint.
      */
-    public boolean advanceStartOffset(long offset) throws IOException {
+    public boolean advanceStartOffset(long offset) {
         if (offset <= startOffset) {
             return false;
         }
@@ -504,7 +558,7 @@ public final class PartitionLog {
 
     /** Checks that the first batch contains the requested offset. Only compaction may leave gaps between offsets. */
     private LogSlice withoutGap(long offset, LogSlice slice) throws CorruptLogException {
-        if (slice.firstBatchOffset() > offset && !config.compact() && offset >= cleanedTo) {
+        if (slice.firstBatchOffset() > offset && !config.compact() && offset >= cleanedTo && !services.isReplicated()) {
             slice.release();
             throw new CorruptLogException(
                     directory,
@@ -549,6 +603,19 @@ public final class PartitionLog {
     /** Returns the end offset of the given leader epoch, or of the last one before it (KIP-101). */
     public EpochEnd endOffsetForEpoch(int epoch) {
         return epochs.known().endOf(epoch, endOffset());
+    }
+
+    /**
+     * Returns the end offset of a leader epoch as a leader reports it. The leader's own epoch counts even if it has no
+     * records yet. It need not be on the disk, because a leader that restarts gets a new one.
+     */
+    public EpochEnd endOffsetForEpoch(int epoch, int leaderEpoch, long leaderEpochStartOffset) {
+        return epochs.known().assign(leaderEpoch, leaderEpochStartOffset).endOf(epoch, endOffset());
+    }
+
+    /** Returns the leader epoch of the record at {@code offset}, or -1 if it is not known. */
+    public int epochAt(long offset) {
+        return epochs.known().at(offset);
     }
 
     /** Returns the leader epoch of the first record, or -1 if the log has never had one. */

@@ -16,7 +16,7 @@ final class StagedBatches {
     private final List<AbortedTransaction> aborts = new ArrayList<>();
     private long nextOffset;
     private int sizeBytes;
-    private long maxTimestampMs;
+    private long maxTimestampMs = Segment.NO_TIMESTAMP;
 
     StagedBatches(long nextOffset) {
         this.nextOffset = nextOffset;
@@ -57,9 +57,6 @@ final class StagedBatches {
      * offset.
      */
     long add(ByteBuffer batches, ProducerStates producers, int leaderEpoch, TimestampType timestamps, long nowMs) {
-        if (buffers.isEmpty()) {
-            maxTimestampMs = Segment.NO_TIMESTAMP;
-        }
         long baseOffset = nextOffset;
         boolean isStamped = timestamps == TimestampType.LOG_APPEND_TIME;
         for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
@@ -68,19 +65,39 @@ final class StagedBatches {
             if (isStamped && !view.isControl()) {
                 view.stampLogAppendTime(nowMs);
             }
-            CompletedTransaction completed = producers.append(view);
-            if (completed != null && completed.isAborted()) {
-                aborts.add(AbortedTransaction.of(completed));
-            }
-            // A marker has the current time. It must not make a segment with old records look expired.
-            if (!view.isControl()) {
-                maxTimestampMs = Math.max(maxTimestampMs, view.maxTimestamp());
-            }
-            nextOffset = view.nextOffset();
+            applyView(producers);
         }
+        keep(batches);
+        return baseOffset;
+    }
+
+    /** Adds batches of the leader with the offsets and leader epochs that they have, and updates {@code producers}. */
+    void addCopied(ByteBuffer batches, ProducerStates producers) {
+        for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
+            if (view.wrap(batches, at).baseOffset() < nextOffset) {
+                throw new IllegalStateException("Expected a batch at or above offset " + nextOffset
+                        + ", but it begins at " + view.baseOffset());
+            }
+            applyView(producers);
+        }
+        keep(batches);
+    }
+
+    private void applyView(ProducerStates producers) {
+        CompletedTransaction completed = producers.append(view);
+        if (completed != null && completed.isAborted()) {
+            aborts.add(AbortedTransaction.of(completed));
+        }
+        // A marker has the current time. It must not make a segment with old records look expired.
+        if (!view.isControl()) {
+            maxTimestampMs = Math.max(maxTimestampMs, view.maxTimestamp());
+        }
+        nextOffset = view.nextOffset();
+    }
+
+    private void keep(ByteBuffer batches) {
         buffers.add(batches.duplicate());
         sizeBytes += batches.remaining();
-        return baseOffset;
     }
 
     /** Applies the batches again to producer states that have been reset. */
@@ -96,6 +113,7 @@ final class StagedBatches {
     void clear(long offset) {
         buffers.clear();
         aborts.clear();
+        maxTimestampMs = Segment.NO_TIMESTAMP;
         sizeBytes = 0;
         nextOffset = offset;
     }

@@ -26,7 +26,14 @@ public enum AppendRule {
     /** The batches are transaction markers, and the end of the transaction does not change the producer epoch. */
     MARKER,
     /** The batches are transaction markers that increase the producer epoch (KIP-890). */
-    MARKER_V2;
+    MARKER_V2,
+    /** A follower has fetched the batches from its leader. They are appended unchanged and without checks. */
+    COPY;
+
+    /** Returns whether the append completes only when all in-sync replicas have the batches. */
+    public boolean requiresAllReplicas() {
+        return this != ACKS_LEADER && this != COPY;
+    }
 
     boolean isVerified() {
         return this == VERIFIED || this == VERIFIED_V2;

@@ -8,5 +8,7 @@ public enum IsolationLevel {
     /** Records up to the high watermark are visible. */
     READ_UNCOMMITTED,
     /** Records up to the last stable offset are visible, so none of an open transaction. */
-    READ_COMMITTED
+    READ_COMMITTED,
+    /** All flushed records are visible, also those above the high watermark. Only followers read at this level. */
+    FOLLOWER
 }

@@ -1,6 +1,7 @@
 package io.splashdam.partition;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.log.Durability;
 import io.splashdam.log.EpochEnd;
 import io.splashdam.log.PartitionLog;
@@ -12,21 +13,25 @@ import io.splashdam.producer.ProducerStates;
 import io.splashdam.producer.SequenceCheck;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.EndTransactionMarker;
+import io.splashdam.replication.Watermarks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents a replica of a partition.
+ * Represents a replica of a partition in one role and leader epoch. When either changes, or the log must be truncated,
+ * the object is closed and replaced. A request that still holds the old object can therefore not change the log.
  *
  * <p>The append thread calls {@link #admit} and {@link #writeStaged}, and the flush thread calls {@link
- * #advanceHighWatermark}. All other methods may be called from any thread, unless their section says otherwise. {@code
+ * #onFlushed}. All other methods may be called from any thread, unless their section says otherwise. {@code
  * log end offset ≥ flushed end offset ≥ high watermark ≥ last stable offset ≥ log start offset} always holds.
  */
 public final class Partition {
@@ -40,7 +45,7 @@ public final class Partition {
 
     /**
      * The result for a marker without an open transaction. It is acknowledged but not written, so it does not increase
-     * a producer epoch either.
+     * a producer epoch either. A cluster writes such markers, because they fence batches that are still on their way.
      */
     private static final SequenceCheck NOTHING_TO_END = new SequenceCheck.Duplicate(-1, -1, -1);
 
@@ -57,29 +62,85 @@ public final class Partition {
 
     private final List<TransactionStep> stagedTransactions = new ArrayList<>();
 
-    private volatile long flushedEnd;
-    private volatile long highWatermark;
-    private volatile long lastStableOffset;
+    private final long epochStartOffset;
+    private final Watermarks watermarks;
+    private final boolean isReplicated;
+    private final @Nullable Leadership leadership;
     private volatile boolean closed;
     private boolean isMarkedForWrite;
 
     /** The effect of a staged batch on its producer's transaction: the batch either continues or ends it. */
     private record TransactionStep(long producerId, short epoch, boolean isEnd) {}
 
-    /**
-     * Creates the partition of a recovered log. All records of the log are durable, so they are visible from the
-     * beginning.
-     */
+    /** Creates the partition of a single node. All records of a recovered log are durable, so they are committed. */
     public Partition(PartitionLog log, int leaderEpoch) {
-        this.log = log;
-        this.leaderEpoch = leaderEpoch;
-        this.flushedEnd = log.endOffset();
-        this.highWatermark = log.endOffset();
-        this.lastStableOffset = stableUpTo(log.endOffset(), log.producers().firstOpenTransactionOffset());
+        this(log, leaderEpoch, new Watermarks.Committed(log.endOffset(), 0), false, self -> null);
     }
 
-    private static long stableUpTo(long end, long firstOpenTransactionOffset) {
-        return firstOpenTransactionOffset == ProducerStates.NO_OFFSET ? end : Math.min(end, firstOpenTransactionOffset);
+    private Partition(
+            PartitionLog log,
+            int leaderEpoch,
+            Watermarks.Committed committed,
+            boolean isReplicated,
+            Function<Partition, @Nullable Leadership> leadership) {
+        this.log = log;
+        this.leaderEpoch = leaderEpoch;
+        this.isReplicated = isReplicated;
+        epochStartOffset = log.endOffset();
+        watermarks = new Watermarks(committed, log.endOffset(), log.producers().firstOpenTransactionOffset());
+        watermarks.advanceTo(log.startOffset());
+        this.leadership = leadership.apply(this);
+    }
+
+    /**
+     * Creates a follower in a cluster. The log must be flushed, and no other open partition may use it.
+     *
+     * @param committed what was last known to be committed
+     */
+    public static Partition follower(PartitionLog log, int leaderEpoch, Watermarks.Committed committed) {
+        return new Partition(log, leaderEpoch, committed, true, self -> null);
+    }
+
+    /** Creates a leader in a cluster, under the same conditions as a {@link #follower}. */
+    public static Partition leader(
+            PartitionLog log,
+            PartitionImage state,
+            int minIsr,
+            Watermarks.Committed committed,
+            LeaderServices services) {
+        Partition leader = new Partition(
+                log,
+                state.leaderEpoch(),
+                committed,
+                true,
+                self -> new Leadership(self, self.watermarks, state, services));
+        Objects.requireNonNull(leader.leadership).update(state, minIsr);
+        return leader;
+    }
+
+    /** Returns whether the node belongs to a cluster, even if this partition has only one replica. */
+    public boolean isReplicated() {
+        return isReplicated;
+    }
+
+    /** Returns whether this replica is the leader. On a single node it always is. */
+    public boolean isLeader() {
+        return !isReplicated || leadership != null;
+    }
+
+    /** Returns the state of a leader in a cluster. Returns null for a follower and on a single node. */
+    public @Nullable Leadership leadership() {
+        return leadership;
+    }
+
+    /** Returns whether the high watermark has reached everything that earlier leaders may have committed (KIP-207). */
+    public boolean isHighWatermarkCurrent() {
+        return highWatermark() >= epochStartOffset;
+    }
+
+    /** Returns the high watermark together with its last stable offset. */
+    public Watermarks.Committed committed() {
+        return watermarks.committed();
     }
 
     /** Sets the listener for appended and read records. There is only one. */
@@ -134,12 +195,12 @@ public final class Partition {
 
     /** Returns the high watermark: all records below it are visible. */
     public long highWatermark() {
-        return highWatermark;
+        return watermarks.highWatermark();
     }
 
     /** Returns the last stable offset: no record below it belongs to an open transaction. */
     public long lastStableOffset() {
-        return Math.max(lastStableOffset, log.startOffset());
+        return Math.max(watermarks.lastStableOffset(), log.startOffset());
     }
 
     /**
@@ -153,22 +214,32 @@ public final class Partition {
 
     /** Returns the first offset that is not visible at this isolation level. */
     public long readableEnd(IsolationLevel isolationLevel) {
-        return isolationLevel == IsolationLevel.READ_COMMITTED ? lastStableOffset() : highWatermark;
+        return switch (isolationLevel) {
+            case READ_COMMITTED -> lastStableOffset();
+            case READ_UNCOMMITTED -> highWatermark();
+            case FOLLOWER -> flushedEnd();
+        };
     }
 
     // ---------------------------------------------------------------- append thread
 
     /**
-     * Checks whether batches may be appended, and stages them if so. Never rejects them because of {@code
-     * min.insync.replicas}: as in Kafka, this setting counts at most as many replicas as the partition has, which is
-     * one.
+     * Checks whether batches may be appended, and stages them if so.
      *
      * @param batches whole, validated batches of one producer
      * @return the result, valid until the next call
      */
     public Admission admit(ByteBuffer batches, AppendRule rule, long nowMs) {
-        if (closed) {
-            return admission.rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic has been deleted.");
+        if (closed || isLeader() == (rule == AppendRule.COPY)) {
+            return admission.rejected(
+                    errorWhenClosed(), isReplicated ? Leadership.NOT_LEADER : "The topic has been deleted.");
+        }
+        if (rule == AppendRule.COPY) {
+            log.stageCopied(batches);
+            return admission.staged(log.endOffset(), -1);
+        }
+        if (leadership != null && leadership.isUnderMinIsr() && rule.requiresAllReplicas()) {
+            return admission.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, leadership.describeUnderMinIsr());
         }
         for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
             view.wrap(batches, at);
@@ -191,7 +262,7 @@ public final class Partition {
         ProducerStates producers = log.producers();
         if (view.isControl()) {
             EndTransactionMarker marker = EndTransactionMarker.of(view);
-            if (marker == null || !producers.hasOpenTransaction(view.producerId())) {
+            if (marker == null || (!isReplicated && !producers.hasOpenTransaction(view.producerId()))) {
                 return NOTHING_TO_END;
             }
             return producers.checkMarker(
@@ -272,36 +343,20 @@ public final class Partition {
         return log.config().durability() == Durability.FSYNC;
     }
 
-    /**
-     * Advances the high watermark to {@code offset}, because everything below is as durable as the topic requires.
-     *
-     * @param firstOpenTransactionOffset the start of the oldest transaction that is open at {@code offset}, or -1 if
-     *     none is. A transaction whose marker is staged but not written counts as open
-     */
-    public void advanceHighWatermark(long offset, long firstOpenTransactionOffset) {
-        if (offset < highWatermark || offset > log.endOffset()) {
-            throw new IllegalStateException("Expected " + log.id() + " to be flushed between its high watermark "
-                    + highWatermark + " and its end " + log.endOffset() + ", but it was " + offset);
-        }
-        long stable = stableUpTo(offset, firstOpenTransactionOffset);
-        if (stable < lastStableOffset) {
-            throw new IllegalStateException("Expected the last stable offset of " + log.id() + " to rise from "
-                    + lastStableOffset + ", but it would be " + stable);
-        }
-        flushedEnd = offset;
-        highWatermark = offset;
-        lastStableOffset = stable;
-    }
-
-    /** Advances the high watermark to the end of the written batches, and reports them to the traffic listener. */
+    /** Called when written batches are as durable as the topic requires. On a single node this commits them. */
     public void onFlushed(WrittenBatches batches) {
-        advanceHighWatermark(batches.nextOffset(), batches.firstOpenTransactionOffset());
+        watermarks.onFlushed(batches.nextOffset(), batches.firstOpenTransactionOffset());
+        if (leadership != null) {
+            leadership.advance();
+        } else if (!isReplicated) {
+            watermarks.advanceTo(batches.nextOffset());
+        }
         traffic.onAppended(batches.nextOffset() - batches.baseOffset(), batches.bytes());
     }
 
     /** Returns the offset up to which the log is as durable as the topic requires. */
     public long flushedEnd() {
-        return flushedEnd;
+        return watermarks.flushedEnd();
     }
 
     /** Notifies all progress listeners. */
@@ -321,12 +376,50 @@ public final class Partition {
     }
 
     /**
-     * Closes the partition, because it has been deleted. Later appends are rejected, and the progress listeners are
-     * notified.
+     * Closes the partition, because it has been deleted or is being replaced. Later appends are rejected, those that wait
+     * for followers fail, and the progress listeners are notified.
      */
     public void close() {
         closed = true;
+        if (leadership != null) {
+            leadership.advance();
+        }
         notifyProgressListeners();
+    }
+
+    /** Returns the error for requests that arrive after {@link #close}. */
+    public ErrorCode errorWhenClosed() {
+        return isReplicated ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /** Takes over the leader's high watermark. The leader must have confirmed that this follower's log is a prefix of its own. */
+    public void followHighWatermark(long offset) {
+        watermarks.advanceTo(offset);
+    }
+
+    /**
+     * Compares the position of a consumer or follower with this log. Negative epochs are not checked.
+     *
+     * @param lastFetchedEpoch the leader epoch of the record before {@code offset} in the reader's log
+     */
+    public FetchCheck checkFetch(int currentLeaderEpoch, long offset, int lastFetchedEpoch) {
+        ErrorCode error = checkLeaderEpoch(Math.max(NO_EPOCH, currentLeaderEpoch));
+        FetchCheck check = error.isNone() ? checkPosition(offset, lastFetchedEpoch) : new FetchCheck(error, null);
+        // Checked last, because the log may be truncated as soon as the partition is closed.
+        return closed ? new FetchCheck(errorWhenClosed(), null) : check;
+    }
+
+    private FetchCheck checkPosition(long offset, int lastFetchedEpoch) {
+        if (offset < startOffset() || lastFetchedEpoch > leaderEpoch) {
+            return FetchCheck.OUT_OF_RANGE;
+        }
+        if (lastFetchedEpoch >= 0) {
+            EpochEnd end = endOffsetForEpoch(lastFetchedEpoch);
+            if (end.epoch() < lastFetchedEpoch || end.endOffset() < offset) {
+                return new FetchCheck(ErrorCode.NONE, end);
+            }
+        }
+        return offset > endOffset() ? FetchCheck.OUT_OF_RANGE : FetchCheck.VALID;
     }
 
     /** Adds a listener for new records. To miss none, check the offsets again after this call. */
@@ -366,7 +459,9 @@ public final class Partition {
 
     /** Returns the end offset of the given leader epoch, or of the last one before it (KIP-101, KIP-320). */
     public EpochEnd endOffsetForEpoch(int epoch) {
-        return epoch == leaderEpoch ? new EpochEnd(epoch, highWatermark) : log.endOffsetForEpoch(epoch);
+        return epoch == leaderEpoch
+                ? new EpochEnd(epoch, flushedEnd())
+                : log.endOffsetForEpoch(epoch, leaderEpoch, epochStartOffset);
     }
 
     /** Compares the leader epoch of a request with the current one (KIP-320). An epoch of -1 is always accepted. */

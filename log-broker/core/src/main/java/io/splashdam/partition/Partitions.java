@@ -1,50 +1,55 @@
 package io.splashdam.partition;
 
-import java.util.Arrays;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Manages the partitions that this node hosts. Changed by the controller's thread, read by any thread. */
+/** Holds the replicas that this node hosts. Changed by one thread at a time, read by any thread. */
 public final class Partitions {
-    private final Map<UUID, Partition[]> byTopic = new ConcurrentHashMap<>();
+    private final Map<UUID, Map<Integer, Partition>> byTopic = new ConcurrentHashMap<>();
 
-    /** Returns a partition, or null if this node does not host it. */
+    /** Returns a partition, or null if this node is not its leader. */
+    public @Nullable Partition leader(UUID topicId, int partition) {
+        Partition replica = of(topicId, partition);
+        return replica != null && replica.isLeader() ? replica : null;
+    }
+
+    /** Returns a replica in any role, or null if this node does not host it. */
     public @Nullable Partition of(UUID topicId, int partition) {
-        Partition[] all = byTopic.get(topicId);
-        return all == null || partition < 0 || partition >= all.length ? null : all[partition];
+        Map<Integer, Partition> replicas = byTopic.get(topicId);
+        return replicas == null ? null : replicas.get(partition);
     }
 
-    /** Adds partitions of one topic in the order of their numbers, after those that the topic already has. */
-    public void add(UUID topicId, Collection<Partition> added) {
-        byTopic.merge(topicId, added.toArray(Partition[]::new), Partitions::concat);
+    /** Returns the replicas of a topic that this node hosts, in the order of their numbers. */
+    public List<Partition> of(UUID topicId) {
+        List<Partition> replicas =
+                new ArrayList<>(byTopic.getOrDefault(topicId, Map.of()).values());
+        replicas.sort(Comparator.comparingInt(Partition::number));
+        return replicas;
     }
 
-    private static Partition[] concat(Partition[] before, Partition[] added) {
-        Partition[] all = Arrays.copyOf(before, before.length + added.length);
-        System.arraycopy(added, 0, all, before.length, added.length);
-        return all;
+    /** Returns a copy of the list of all replicas, grouped by topic. */
+    public List<Partition> all() {
+        List<Partition> replicas = new ArrayList<>();
+        byTopic.values().forEach(topic -> replicas.addAll(topic.values()));
+        return replicas;
     }
 
-    /** Removes all partitions of a topic and returns them. The caller must close them. */
-    public Partition[] remove(UUID topicId) {
-        Partition[] removed = byTopic.remove(topicId);
-        return removed == null ? new Partition[0] : removed;
+    /** Adds a replica, or replaces its closed predecessor. */
+    public void put(Partition replica) {
+        byTopic.computeIfAbsent(replica.topicId(), id -> new ConcurrentHashMap<>())
+                .put(replica.number(), replica);
     }
 
-    /**
-     * Returns all partitions of a topic, in the order of their numbers. The array is empty if this node does not host
-     * the topic.
-     */
-    public Partition[] of(UUID topicId) {
-        Partition[] all = byTopic.get(topicId);
-        return all == null ? new Partition[0] : all.clone();
-    }
-
-    /** Returns the partitions of all topics, with one array per topic. */
-    public Collection<Partition[]> all() {
-        return byTopic.values();
+    /** Removes a replica. The caller must close it. */
+    public void remove(Partition replica) {
+        byTopic.computeIfPresent(replica.topicId(), (id, replicas) -> {
+            replicas.remove(replica.number());
+            return replicas.isEmpty() ? null : replicas;
+        });
     }
 }

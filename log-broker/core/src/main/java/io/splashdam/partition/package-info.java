@@ -3,12 +3,13 @@
  *
  * <pre>
  *   append thread ─► admit, writeStaged ─► PartitionLog
- *   flush thread  ─► advanceHighWatermark ─► high watermark ─► ProgressListener
+ *   flush thread  ─► onFlushed ─► flushed end ─┐
+ *   follower      ─► Leadership.onFetch ───────┴─► high watermark ─► purgatory, ProgressListener
  *   any thread    ─► read, up to the high watermark
  * </pre>
  *
- * <p>The append thread owns the state of the log, and the flush thread owns the high watermark. Other threads read
- * volatile fields.
+ * <p>The append thread owns the state of the log. In a cluster, the lock of the leadership guards the in-sync
+ * replicas and the purgatory. Other threads read volatile fields.
  */
 @NullMarked
 package io.splashdam.partition;

@@ -3,12 +3,13 @@ package io.splashdam.ring;
 import io.splashdam.cluster.ErrorCode;
 
 /**
- * Receives the result of an append. Exactly one method is called, exactly once, on the append thread or the flush
- * thread. It must not block. The caller may reuse the buffer with the batches from then on.
+ * Receives the result of an append. Either {@link #onAppended} or {@link #onRejected} is called, exactly once: on a
+ * thread of the ring, or in a cluster on any thread. It must not block. The caller may reuse the buffer with the batches
+ * from then on.
  */
 public interface AppendCallback {
     /**
-     * Called when the batches are as durable as their topic requires.
+     * Called when the batches are as durable as their topic requires, on all replicas that the rule requires.
      *
      * @param baseOffset the offset of the first record
      * @param logAppendTimeMs the log append time of the records, or -1 if they keep the timestamps of the producer
@@ -17,4 +18,12 @@ public interface AppendCallback {
 
     /** Called when the append failed. */
     void onRejected(ErrorCode error, String message);
+
+    /** Called on the flush thread if the append starts to wait for followers. The buffer may already be reused then. */
+    default void onWaitingForFollowers() {}
+
+    /** Returns how long the append may wait for followers, before it fails with REQUEST_TIMED_OUT. */
+    default long timeoutMs() {
+        return 30_000;
+    }
 }

@@ -87,6 +87,10 @@ final class AppendStage {
         }
         Admission admission = admit(partition, batches, rule);
         request.setResult(admission.baseOffset(), admission.logAppendTimeMs());
+        if (rule.requiresAllReplicas()) {
+            // A duplicate waits too, because the original may not be committed yet.
+            request.requireCommit(partition.leadership(), partition.log().stagedEndOffset());
+        }
         switch (admission.status()) {
             case REJECTED -> request.fail(admission.error(), admission.message());
             case DUPLICATE -> gathered.add(new Gathered(partition, request));
@@ -220,6 +224,10 @@ final class AppendStage {
         }
         if (directory.journal().isShortOfSpace()) {
             request.fail(ErrorCode.KAFKA_STORAGE_ERROR, NO_JOURNAL_SPACE);
+            return;
+        }
+        if (!batches.parts().isEmpty() && batches.parts().get(0).partition().isReplicated()) {
+            request.fail(ErrorCode.INVALID_REQUEST, "Atomic appends are not supported on a node of a cluster.");
             return;
         }
         AtomicGroup.Rejection rejection = batches.fence().check();

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes written groups durable and acknowledges them. All groups in the queue become one journal entry with one force.
- * Then the high watermarks advance and the requests are completed.
+ * Then the requests are completed, or passed to the leaders of their partitions to wait for followers.
  *
  * <p>Owned by the flush thread, and by the append thread while the flush thread is idle. With the inline ring it is
  * owned by the caller.
@@ -91,11 +91,11 @@ final class FlushStage {
             failForce(e);
             return;
         }
-        advanceHighWatermarks();
+        advanceFlushedEnds();
         completeRequests();
     }
 
-    private void advanceHighWatermarks() {
+    private void advanceFlushedEnds() {
         for (AppendGroup group : groups) {
             for (int i = 0; i < group.written().size(); i++) {
                 group.partitions().get(i).onFlushed(group.written().get(i));

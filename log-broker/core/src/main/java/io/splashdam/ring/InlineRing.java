@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Implements a ring without threads: an append is written, flushed and acknowledged on the caller's thread before
@@ -93,6 +94,21 @@ public final class InlineRing implements Ring {
         }
         call(() -> append.run(task));
         return true;
+    }
+
+    @Override
+    public synchronized void runAndWait(LongConsumer task) {
+        if (isInStage) {
+            throw new IllegalStateException("Expected to wait for the ring outside of its callbacks");
+        }
+        run(task::accept);
+        drain();
+    }
+
+    private void drain() {
+        do {
+            stepAppend();
+        } while (stepFlush() > 0);
     }
 
     private void call(Runnable stageCall) {
@@ -201,11 +217,7 @@ public final class InlineRing implements Ring {
 
     @Override
     public synchronized void close() {
-        int flushed = 1;
-        while (flushed > 0) {
-            stepAppend();
-            flushed = stepFlush();
-        }
+        drain();
         closed = true;
         requests.close();
     }

@@ -5,6 +5,7 @@ import io.splashdam.partition.Partition;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Accepts appends and puts them in order. All methods may be called from any thread.
@@ -54,6 +55,28 @@ public interface Ring extends AutoCloseable {
      */
     default void run(AppendTask task) {
         submit(() -> tryRun(task));
+    }
+
+    /**
+     * Runs {@code task} on the append thread, and returns when all batches that came before it have been flushed. Must not be
+     * called on a thread of the ring.
+     *
+     * @param task receives the time in ms
+     */
+    default void runAndWait(LongConsumer task) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        run(new AppendTask() {
+            @Override
+            public void run(long nowMs) {
+                task.accept(nowMs);
+            }
+
+            @Override
+            public void onFlushed() {
+                done.complete(null);
+            }
+        });
+        done.join();
     }
 
     /**

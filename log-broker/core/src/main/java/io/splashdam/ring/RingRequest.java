@@ -1,6 +1,9 @@
 package io.splashdam.ring;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.partition.CommitCallback;
+import io.splashdam.partition.Leadership;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,10 @@ abstract class RingRequest {
         }
         isCompleted = true;
         budget.release(bytes);
+        reportFailure(error, message);
+    }
+
+    final void reportFailure(ErrorCode error, String message) {
         try {
             notifyFailed(error, message);
         } catch (RuntimeException e) {
@@ -56,10 +63,12 @@ abstract class RingRequest {
     abstract void notifyFailed(ErrorCode error, String message);
 
     /** The response to an append of batches to one partition. */
-    static final class OfAppend extends RingRequest {
+    static final class OfAppend extends RingRequest implements CommitCallback {
         private final AppendCallback reply;
         private long baseOffset = -1;
         private long logAppendTimeMs = -1;
+        private @Nullable Leadership leadership;
+        private long requiredOffset;
 
         OfAppend(ByteBudget budget, int bytes, AppendCallback reply) {
             super(budget, bytes);
@@ -72,9 +81,34 @@ abstract class RingRequest {
             logAppendTimeMs = newLogAppendTimeMs;
         }
 
+        /** Delays the response after the flush until the high watermark has reached {@code offset}, if there is a leadership. */
+        void requireCommit(@Nullable Leadership leader, long offset) {
+            leadership = leader;
+            requiredOffset = offset;
+        }
+
         @Override
         void notifyCompleted() {
-            reply.onAppended(baseOffset, logAppendTimeMs);
+            if (leadership == null) {
+                onCommitted();
+            } else {
+                reply.onWaitingForFollowers();
+                leadership.awaitHighWatermark(requiredOffset, reply.timeoutMs(), this);
+            }
+        }
+
+        @Override
+        public void onCommitted() {
+            try {
+                reply.onAppended(baseOffset, logAppendTimeMs);
+            } catch (RuntimeException e) {
+                log.error("The callback of a completed append threw an exception", e);
+            }
+        }
+
+        @Override
+        public void onNotCommitted(ErrorCode error, String message) {
+            reportFailure(error, message);
         }
 
         @Override

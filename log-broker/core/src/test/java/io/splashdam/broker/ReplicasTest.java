@@ -30,15 +30,16 @@ class ReplicasTest {
                 new Random(1))) {
             ClusterImage image = broker.image();
             AtomicReference<ClusterImage> published = new AtomicReference<>(image);
-            Replicas replicas = new Replicas(
-                    broker.directory(),
-                    broker.dynamicConfig(),
-                    broker.partitions(),
-                    broker.ring(),
+            Replicas replicas = Replicas.ofSingleNode(
+                    new LocalStorage(
+                            broker.directory(),
+                            broker.partitions(),
+                            broker.ring(),
+                            broker.dynamicConfig(),
+                            new TopicMetrics()),
                     image,
                     published::set,
-                    name -> {},
-                    new TopicMetrics());
+                    name -> {});
             for (int round = 0; round < 200; round++) {
                 for (int i = random.nextInt(8); i >= 0; i--) {
                     image = changed(image);
@@ -47,7 +48,10 @@ class ReplicasTest {
                 replicas.onImage(image);
 
                 assertThat(published).hasValue(image);
-                assertThat(broker.partitions().all()).hasSameSizeAs(image.topics());
+                assertThat(broker.partitions().all())
+                        .hasSize(image.topics().stream()
+                                .mapToInt(TopicImage::partitions)
+                                .sum());
                 for (TopicImage topic : image.topics()) {
                     var expected =
                             TopicConfig.of(broker.config(), topic.configs()).toLogConfig();

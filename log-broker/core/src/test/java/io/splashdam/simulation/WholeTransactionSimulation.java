@@ -503,7 +503,7 @@ final class WholeTransactionSimulation {
                 }
                 all.add(new Partition(log, starts));
             }
-            partitions.add(topic.id(), all);
+            all.forEach(partitions::put);
         }
         InlineRing ring = InlineRing.manual(directory, RingLimits.of(64, 16 << 20), clock());
         DefectiveRing seenRing = new DefectiveRing(ring, defect);

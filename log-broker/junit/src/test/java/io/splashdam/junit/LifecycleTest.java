@@ -32,7 +32,7 @@ class LifecycleTest {
         Records.send(memory.bootstrap(), "lines", "once");
 
         assertThat(memory.broker().partitions().all())
-                .anySatisfy(partitions -> assertThat(partitions[0].endOffset()).isEqualTo(1));
+                .anySatisfy(partition -> assertThat(partition.endOffset()).isEqualTo(1));
         assertThat(Records.values(memory.bootstrap(), "lines", 1)).containsExactly("once");
     }
 

@@ -1,7 +1,11 @@
 package io.splashdam.api;
 
+import io.splashdam.broker.ControlPlane;
+import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.DynamicBrokerConfig;
@@ -16,6 +20,7 @@ import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
 import io.splashdam.ring.Ring;
+import io.splashdam.wire.NodeEndpoint;
 import io.splashdam.wire.RequestedTopic;
 import java.time.InstantSource;
 import java.util.UUID;
@@ -27,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the components of the broker that the APIs of one listener use.
  *
  * @param image returns the current metadata of the cluster
+ * @param controlPlane the connection to the controllers of the cluster; null on a single node
  * @param maintenance runs tasks that may block on the disk
  * @param fetchSessions the fetch sessions of all listeners
  * @param listener the name of this listener, such as PLAINTEXT
@@ -38,6 +44,7 @@ public record ApiContext(
         Ring ring,
         Topics topics,
         Controller controller,
+        @Nullable ControlPlane controlPlane,
         GroupCoordinator groups,
         TransactionCoordinator transactions,
         MarkerWriter markers,
@@ -72,10 +79,50 @@ public record ApiContext(
         return name == null ? topic(wanted.id()) : topic(name);
     }
 
-    /** Returns the partition, or null if it does not exist on this broker. */
+    /** Returns the partition, or null if this broker is not its leader. */
     @Nullable
     Partition partition(String topic, int partition) {
         TopicImage found = topic(topic);
-        return found == null ? null : partitions.of(found.id(), partition);
+        return found == null ? null : partitions.leader(found.id(), partition);
+    }
+
+    /** Returns the error for a partition that this broker does not lead. */
+    ErrorCode errorOfMissing(String topic, int partition) {
+        return errorOfMissing(RequestedTopic.named(topic), partition);
+    }
+
+    ErrorCode errorOfMissing(RequestedTopic wanted, int partition) {
+        if (wanted.name() == null && topic(wanted) == null) {
+            return ErrorCode.UNKNOWN_TOPIC_ID;
+        }
+        return controlPlane != null && stateOf(wanted, partition) != null
+                ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+                : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    /** Returns the leader and replicas of a partition, or null if it does not exist. */
+    @Nullable
+    PartitionImage stateOf(RequestedTopic wanted, int partition) {
+        TopicImage topic = topic(wanted);
+        return topic == null || partition < 0 || partition >= topic.partitions()
+                ? null
+                : image.get().partition(topic, partition);
+    }
+
+    /** Returns the address of a leader for the clients of this listener (KIP-951), or null if it has none. */
+    @Nullable
+    NodeEndpoint endpointOf(int brokerId) {
+        BrokerImage broker = image.get().broker(brokerId);
+        Node address = controlPlane == null
+                ? node.get()
+                : broker == null ? null : broker.listeners().get(listener);
+        return address == null
+                ? null
+                : new NodeEndpoint(brokerId, address.host(), address.port(), broker == null ? null : broker.rack());
+    }
+
+    /** Returns whether other brokers connect to this listener. */
+    boolean isInterBroker() {
+        return controlPlane != null && controlPlane.interBrokerListener().equals(listener);
     }
 }

@@ -4,6 +4,8 @@ import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.log.PartitionLog;
+import io.splashdam.partition.CommitCallback;
+import io.splashdam.partition.Leadership;
 import io.splashdam.partition.Partition;
 import io.splashdam.shaded.kafka.common.message.DeleteRecordsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
@@ -29,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * high watermark.
  *
  * <p>The response is sent after the new log start offsets have been flushed to disk. A crash therefore does not bring
- * back records whose deletion was acknowledged.
+ * back records whose deletion was acknowledged. In a cluster it also waits until the followers that are online have
+ * advanced their log start offsets (KIP-107).
  *
  * <p>Version 2 is flexible. As in Kafka, requests for internal topics and for topics with {@code
  * cleanup.policy=compact} alone are rejected.
@@ -61,11 +64,37 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
             response.topics().addAll(results);
             return response;
         });
-        return combined.thenCompose(response -> whenForced(response, moved));
+        return combined.thenCompose(response -> whenForced(response, moved))
+                .thenCompose(response -> Futures.combine(
+                        moved.stream()
+                                .map(each -> whenFollowed(each, request.timeoutMs()))
+                                .toList(),
+                        all -> response));
+    }
+
+    private static CompletionStage<Moved> whenFollowed(Moved moved, int timeoutMs) {
+        Leadership leadership = moved.partition().leadership();
+        if (leadership == null) {
+            return Futures.completed(moved);
+        }
+        CompletableFuture<Moved> future = new CompletableFuture<>();
+        leadership.awaitLowWatermark(moved.result().lowWatermark(), timeoutMs, new CommitCallback() {
+            @Override
+            public void onCommitted() {
+                future.complete(moved);
+            }
+
+            @Override
+            public void onNotCommitted(ErrorCode error, String message) {
+                moved.result().setLowWatermark(NO_OFFSET).setErrorCode(error.code());
+                future.complete(moved);
+            }
+        });
+        return future;
     }
 
     /** A partition whose log start offset was advanced, and its part of the response. */
-    private record Moved(PartitionLog log, DeleteRecordsPartitionResult result) {}
+    private record Moved(Partition partition, DeleteRecordsPartitionResult result) {}
 
     private CompletionStage<DeleteRecordsResponseData> whenForced(
             DeleteRecordsResponseData response, Queue<Moved> moved) {
@@ -82,7 +111,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
 
     private void force(Queue<Moved> moved) {
         Set<PartitionLog> logs = new LinkedHashSet<>();
-        moved.forEach(each -> logs.add(each.log()));
+        moved.forEach(each -> logs.add(each.partition().log()));
         Set<PartitionLog> behind = logs;
         try {
             behind = context.directory().persistStartOffsets(logs);
@@ -90,7 +119,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
             log.error("Cannot flush the log start offsets of {} after a deletion of records", logs, e);
         }
         for (Moved each : moved) {
-            if (behind.contains(each.log())) {
+            if (behind.contains(each.partition().log())) {
                 each.result().setLowWatermark(NO_OFFSET).setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());
             }
         }
@@ -101,7 +130,8 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         List<CompletionStage<DeleteRecordsPartitionResult>> partitions = new ArrayList<>();
         for (DeleteRecordsPartition wanted : topic.partitions()) {
             Partition partition = context.partition(topic.name(), wanted.partitionIndex());
-            ErrorCode error = partition == null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : refusal;
+            ErrorCode error =
+                    partition == null ? context.errorOfMissing(topic.name(), wanted.partitionIndex()) : refusal;
             partitions.add(
                     partition != null && error.isNone()
                             ? delete(partition, wanted, moved)
@@ -132,7 +162,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         context.ring().run(nowMs -> {
             DeleteRecordsPartitionResult result = advance(partition, wanted);
             if (result.errorCode() == ErrorCode.NONE.code()) {
-                moved.add(new Moved(partition.log(), result));
+                moved.add(new Moved(partition, result));
             }
             future.complete(result);
         });
@@ -141,6 +171,9 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
 
     /** Advances the log start offset. Runs on the append thread. */
     private static DeleteRecordsPartitionResult advance(Partition partition, DeleteRecordsPartition wanted) {
+        if (partition.isClosed()) {
+            return refused(wanted, partition.errorWhenClosed());
+        }
         long highWatermark = partition.highWatermark();
         long offset = wanted.offset() == HIGH_WATERMARK ? highWatermark : wanted.offset();
         if (offset < 0 || offset > highWatermark) {
@@ -148,7 +181,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         }
         try {
             partition.log().advanceStartOffset(offset);
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             log.error("Cannot delete the records of {} below {}", partition, offset, e);
             return refused(wanted, ErrorCode.KAFKA_STORAGE_ERROR);
         }

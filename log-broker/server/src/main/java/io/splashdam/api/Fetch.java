@@ -17,13 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * <li>7: fetch sessions (KIP-227), see {@link FetchSessions}
  * <li>9: leader epochs (KIP-320)
  * <li>10: zstd
- * <li>11: the client's rack; never redirects to another replica, because there is only one
+ * <li>11: the client's rack; consumers always read from the leader
  * <li>12: flexible; last fetched epoch and diverging epoch
  * <li>13: topic ids (KIP-516)
- * <li>15, 17, 18: replica state, directory id and high watermark of followers (KIP-1166); followers are not supported
- * yet and read like consumers
+ * <li>15, 17, 18: broker epoch (KIP-903), directory id and high watermark of followers; the last two are ignored
  * <li>16: the current leader (KIP-951)
  * </ul>
+ *
+ * <p>A request with a replica id on the listener for brokers is a follower's. Its offsets advance the high watermarks, and
+ * it reads beyond them. On other listeners it reads like a consumer.
  *
  * <p>The response is sent immediately if (1) the client does not want to wait, (2) none of the partitions exist, (3)
  * enough bytes are available, or (4) a partition has an error or a diverging log. Otherwise the request waits as a

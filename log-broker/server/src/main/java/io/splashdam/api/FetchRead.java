@@ -1,10 +1,14 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.net.Payload;
+import io.splashdam.partition.FetchCheck;
 import io.splashdam.partition.IsolationLevel;
+import io.splashdam.partition.Leadership;
 import io.splashdam.partition.Partition;
+import io.splashdam.replication.FollowerFetch;
 import io.splashdam.wire.DecodedRequest;
 import io.splashdam.wire.FetchRequest;
 import io.splashdam.wire.FetchResponse;
@@ -37,6 +41,7 @@ final class FetchRead {
     private final int maxBytes;
     private final int minBytes;
     private final List<PartitionRead> reads;
+    private boolean isFirstRead = true;
 
     FetchRead(
             ApiContext context,
@@ -50,9 +55,11 @@ final class FetchRead {
         this.session = found.session();
         this.isIncremental = found.isIncremental();
         this.wanted = session == null ? request.partitions() : session.wanted();
-        this.isolation = request.isolationLevel() == READ_COMMITTED
-                ? IsolationLevel.READ_COMMITTED
-                : IsolationLevel.READ_UNCOMMITTED;
+        this.isolation = request.replicaId() >= 0 && context.isInterBroker()
+                ? IsolationLevel.FOLLOWER
+                : request.isolationLevel() == READ_COMMITTED
+                        ? IsolationLevel.READ_COMMITTED
+                        : IsolationLevel.READ_UNCOMMITTED;
         this.maxBytes = Math.min(request.maxBytes(), context.config().fetch().maxBytes());
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.reads = new ArrayList<>(wanted.size());
@@ -98,7 +105,10 @@ final class FetchRead {
         for (FetchRequest.FetchPartition each : wanted) {
             Partition partition = find(each);
             if (partition == null) {
-                reads.add(PartitionRead.unknown(each, unknown(each)));
+                ErrorCode error = context.errorOfMissing(each.topic(), each.partition());
+                reads.add(PartitionRead.unknown(each, error));
+                // A follower may know of a new partition before its leader does.
+                isUrgent |= error == ErrorCode.NOT_LEADER_OR_FOLLOWER || isolation == IsolationLevel.FOLLOWER;
                 continue;
             }
             isAnyHere = true;
@@ -108,23 +118,33 @@ final class FetchRead {
                     isolation,
                     Math.min(each.maxBytes(), leftBytes),
                     bytes == 0,
-                    context.image().get().nodeId());
+                    check(partition, each));
             reads.add(read);
             bytes += read.bytes();
             leftBytes = Math.max(0, leftBytes - read.bytes());
             isUrgent |= read.isUrgent();
         }
+        isFirstRead = false;
         return maxWaitMs() <= 0 || !isAnyHere || bytes >= minBytes || isUrgent;
+    }
+
+    /** Checks a position. That of a follower is reported to the leader once, when the request arrives. */
+    private FetchCheck check(Partition partition, FetchRequest.FetchPartition each) {
+        FetchCheck check = partition.checkFetch(each.currentLeaderEpoch(), each.fetchOffset(), each.lastFetchedEpoch());
+        Leadership leadership = partition.leadership();
+        if (!isFirstRead || isolation != IsolationLevel.FOLLOWER || leadership == null || !check.isValid()) {
+            return check;
+        }
+        FetchRequest request = decoded.request();
+        return new FetchCheck(
+                leadership.onFetch(new FollowerFetch(
+                        request.replicaId(), request.replicaEpoch(), each.fetchOffset(), each.logStartOffset())),
+                null);
     }
 
     private @Nullable Partition find(FetchRequest.FetchPartition each) {
         TopicImage topic = context.topic(each.topic());
-        return topic == null ? null : context.partitions().of(topic.id(), each.partition());
-    }
-
-    private ErrorCode unknown(FetchRequest.FetchPartition each) {
-        boolean isUnknownId = each.topic().name() == null && context.topic(each.topic()) == null;
-        return isUnknownId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+        return topic == null ? null : context.partitions().leader(topic.id(), each.partition());
     }
 
     /** Builds the response from the last result, and releases the result. */
@@ -134,10 +154,9 @@ final class FetchRead {
         }
         List<FetchedPartition> responses = new ArrayList<>(reads.size());
         try {
-            boolean isFenced = addTo(responses);
+            List<NodeEndpoint> leaders = addTo(responses);
             int sessionId = session == null ? FetchSession.NO_SESSION : session.id();
-            return FetchResponse.encode(
-                    decoded.header(), 0, ErrorCode.NONE, sessionId, responses, isFenced ? leader() : List.of());
+            return FetchResponse.encode(decoded.header(), 0, ErrorCode.NONE, sessionId, responses, leaders);
         } catch (RuntimeException | Error outOfMemory) {
             responses.forEach(FetchedPartition::release);
             throw outOfMemory;
@@ -147,28 +166,36 @@ final class FetchRead {
     }
 
     /**
-     * Adds the results of all partitions to {@code responses}. Returns whether the response must contain the leader's
-     * address.
+     * Adds the results of all partitions to {@code responses}. Returns the addresses of the leaders that they name.
      */
-    private boolean addTo(List<FetchedPartition> responses) {
-        boolean isFenced = false;
+    private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
+        List<NodeEndpoint> leaders = new ArrayList<>();
         int copiedBytes = 0;
         for (PartitionRead read : reads) {
             boolean mayCopy = copiedBytes < MAX_COPIED_BYTES;
             copiedBytes += mayCopy && read.isSmall() ? read.bytes() : 0;
-            FetchedPartition response = read.toResponse(mayCopy);
+            FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);
             timedRequest.error(response.error());
-            isFenced |= response.error() == ErrorCode.FENCED_LEADER_EPOCH;
+            if (response.error() == ErrorCode.FENCED_LEADER_EPOCH
+                    || response.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+                nameLeader(response, leaders);
+            }
             if (session == null || session.updateSent(response) || !isIncremental) {
                 responses.add(response);
             }
         }
-        return isFenced;
+        return leaders;
     }
 
-    private List<NodeEndpoint> leader() {
-        var node = context.node().get();
-        return List.of(new NodeEndpoint(node.id(), node.host(), node.port(), null));
+    private void nameLeader(FetchedPartition response, List<NodeEndpoint> leaders) {
+        PartitionImage state = context.stateOf(response.topic(), response.partition());
+        NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
+        if (state != null && leader != null) {
+            response.currentLeader(state.leader(), state.leaderEpoch());
+            if (!leaders.contains(leader)) {
+                leaders.add(leader);
+            }
+        }
     }
 
     /** Releases the last result. */

@@ -99,16 +99,23 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
         }
         Partition partition = context.partition(topic, wanted.partitionIndex());
         if (partition == null) {
-            return refused(wanted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            return refused(wanted, context.errorOfMissing(topic, wanted.partitionIndex()));
         }
         ErrorCode error = partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
         if (!error.isNone()) {
             return refused(wanted, error);
         }
         try {
-            return found(wanted, partition, find(partition, wanted.timestamp(), isolationLevel, isConsumer), version);
-            // Compressed batches are not decompressed when they are produced, so a malformed one may be found only
-            // here.
+            boolean isCurrent = !isConsumer || partition.isHighWatermarkCurrent();
+            TimestampedOffset found = find(partition, wanted.timestamp(), isolationLevel, isConsumer);
+            if (partition.isClosed()) {
+                return refused(wanted, partition.errorWhenClosed());
+            }
+            if (!isCurrent && (found == null || wanted.timestamp() == LATEST)) {
+                // The previous leader may have returned a higher offset (KIP-207).
+                return refused(wanted, version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE);
+            }
+            return found(wanted, partition, found, version);
         } catch (MalformedBatchException e) {
             log.debug("Cannot look up time {} in {}: {}", wanted.timestamp(), partition, e.getMessage());
             return refused(wanted, ErrorCode.INVALID_RECORD);

@@ -42,13 +42,17 @@ final class OffsetForLeaderEpoch implements RequestHandler<OffsetForLeaderEpochR
         EpochEndOffset response = new EpochEndOffset().setPartition(wanted.partition());
         Partition partition = context.partition(topic, wanted.partition());
         if (partition == null) {
-            return response.setErrorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
+            return response.setErrorCode(
+                    context.errorOfMissing(topic, wanted.partition()).code());
         }
         ErrorCode error = partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
         if (!error.isNone()) {
             return response.setErrorCode(error.code());
         }
         EpochEnd end = partition.endOffsetForEpoch(wanted.leaderEpoch());
+        if (partition.isClosed()) {
+            return response.setErrorCode(partition.errorWhenClosed().code());
+        }
         return response.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
     }
 }

@@ -5,6 +5,7 @@ import io.splashdam.log.EpochEnd;
 import io.splashdam.log.OffsetOutOfRangeException;
 import io.splashdam.log.segment.AbortedTransaction;
 import io.splashdam.log.segment.LogSlice;
+import io.splashdam.partition.FetchCheck;
 import io.splashdam.partition.IsolationLevel;
 import io.splashdam.partition.Partition;
 import io.splashdam.wire.FetchRequest;
@@ -30,9 +31,6 @@ final class PartitionRead {
      */
     static final int SENDFILE_MIN_BYTES = 64 << 10;
 
-    /** Clients may send any negative leader epoch if they do not know the current one. */
-    private static final int NO_EPOCH = -1;
-
     private static final Logger log = LoggerFactory.getLogger(PartitionRead.class);
 
     private final FetchedPartition response;
@@ -50,10 +48,7 @@ final class PartitionRead {
         this.slice = slice;
     }
 
-    /**
-     * Returns an error for a partition that does not exist. Such an error does not end the wait of a request for other
-     * partitions as well.
-     */
+    /** Returns an error for a partition that this broker does not lead. */
     static PartitionRead unknown(FetchRequest.FetchPartition wanted, ErrorCode error) {
         return refused(newResponse(wanted), wanted, error);
     }
@@ -66,7 +61,7 @@ final class PartitionRead {
      * @param isolationLevel determines up to which offset records are returned
      * @param maxBytes maximum size of the records
      * @param mayExceed whether the first batch is returned even if it is larger than {@code maxBytes}
-     * @param nodeId the id of this node
+     * @param check the result of checking the position
      */
     static PartitionRead read(
             Partition from,
@@ -74,22 +69,14 @@ final class PartitionRead {
             IsolationLevel isolationLevel,
             int maxBytes,
             boolean mayExceed,
-            int nodeId) {
+            FetchCheck check) {
         FetchedPartition response = newResponse(wanted);
-        ErrorCode error = from.isClosed()
-                ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
-                : from.checkLeaderEpoch(Math.max(NO_EPOCH, wanted.currentLeaderEpoch()));
-        if (error == ErrorCode.FENCED_LEADER_EPOCH) {
-            response.currentLeader(nodeId, from.leaderEpoch());
+        if (!check.error().isNone()) {
+            return refused(response, wanted, check.error());
         }
-        if (error.isNone() && wanted.lastFetchedEpoch() >= 0) {
-            error = checkDivergence(from, wanted, response);
-        }
-        if (error.isNone() && (wanted.fetchOffset() < from.startOffset() || wanted.fetchOffset() > from.endOffset())) {
-            error = ErrorCode.OFFSET_OUT_OF_RANGE;
-        }
-        if (!error.isNone()) {
-            return refused(response, wanted, error);
+        EpochEnd diverging = check.diverging();
+        if (diverging != null) {
+            response.diverging(diverging.epoch(), diverging.endOffset());
         }
         boolean isFull = maxBytes <= 0 && !mayExceed;
         boolean hasNothing =
@@ -99,7 +86,7 @@ final class PartitionRead {
             response.aborted(isolationLevel == IsolationLevel.READ_COMMITTED ? aborted(slice) : null);
             return new PartitionRead(response, wanted.fetchOffset(), from, slice);
         } catch (OffsetOutOfRangeException e) {
-            return refused(response, wanted, ErrorCode.OFFSET_OUT_OF_RANGE);
+            return refused(response, wanted, from.isClosed() ? from.errorWhenClosed() : ErrorCode.OFFSET_OUT_OF_RANGE);
         } catch (IOException e) {
             return refused(response, wanted, storageError(from, wanted.fetchOffset(), e));
         }
@@ -129,23 +116,10 @@ final class PartitionRead {
         return new FetchedPartition(wanted.topic(), wanted.partition());
     }
 
-    /**
-     * Compares the epoch of the last record that the client fetched with this log. If the logs differ, the response
-     * tells the client where to truncate (KIP-595).
-     */
-    private static ErrorCode checkDivergence(
-            Partition from, FetchRequest.FetchPartition wanted, FetchedPartition response) {
-        EpochEnd end = from.endOffsetForEpoch(wanted.lastFetchedEpoch());
-        if (end.epoch() < 0 || end.endOffset() < 0) {
-            return ErrorCode.OFFSET_OUT_OF_RANGE;
-        }
-        if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
-            response.diverging(end.epoch(), end.endOffset());
-        }
-        return ErrorCode.NONE;
-    }
-
     private static ErrorCode storageError(Partition from, long offset, IOException e) {
+        if (from.isClosed()) {
+            return from.errorWhenClosed();
+        }
         log.error("Cannot read {} at offset {}", from, offset, e);
         return ErrorCode.KAFKA_STORAGE_ERROR;
     }
@@ -175,7 +149,7 @@ final class PartitionRead {
      *
      * @param mayCopy if false, even a small slice is sent by the kernel
      */
-    FetchedPartition toResponse(boolean mayCopy) {
+    FetchedPartition toResponse(boolean mayCopy, boolean isForConsumer) {
         Partition from = partition;
         if (from == null) {
             return response;
@@ -183,11 +157,16 @@ final class PartitionRead {
         try {
             int bytes = bytes();
             takeRecords(mayCopy);
-            if (bytes > 0) {
+            if (bytes > 0 && isForConsumer) {
                 from.reportRead(bytes);
             }
         } catch (IOException e) {
             return response.error(storageError(from, offset, e));
+        }
+        if (from.isClosed()) {
+            // The log may have been truncated and written again during the read.
+            response.release();
+            return response.error(from.errorWhenClosed());
         }
         return response.offsets(from.highWatermark(), from.lastStableOffset(), from.startOffset());
     }

@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.net.Connection;
 import io.splashdam.net.Frame;
@@ -13,6 +14,7 @@ import io.splashdam.record.Compression;
 import io.splashdam.record.CompressionConversion;
 import io.splashdam.ring.PartitionBatches;
 import io.splashdam.wire.DecodedRequest;
+import io.splashdam.wire.NodeEndpoint;
 import io.splashdam.wire.ProduceRequest;
 import io.splashdam.wire.ProduceResponse;
 import io.splashdam.wire.ProduceResponse.RecordError;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * the current leader (KIP-951). From version 12, Produce requests add partitions to the producer's transaction
  * (KIP-890). Version 13 uses topic ids instead of names (KIP-516).
  *
- * <p>The timeout is ignored, because there are no other replicas to wait for.
+ * <p>The timeout limits the wait for the in-sync replicas.
  *
  * <p>This class validates requests. {@link ProduceInFlight} then passes them to the ring.
  */
@@ -124,10 +126,9 @@ final class Produce {
     private @Nullable PartitionBatches check(ProduceRequest request, int row, ProduceResponse response, long nowMs) {
         ProduceRequest.ProducePartition wanted = request.partitions().get(row);
         TopicImage topic = context.topic(wanted.topic());
-        Partition partition = topic == null ? null : context.partitions().of(topic.id(), wanted.partition());
+        Partition partition = topic == null ? null : context.partitions().leader(topic.id(), wanted.partition());
         if (topic == null || partition == null) {
-            boolean byId = wanted.topic().name() == null && topic == null;
-            response.fail(row, byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
+            refuseMissing(wanted, row, response);
             return null;
         }
         if (request.acks() != ALL && request.acks() != NONE && request.acks() != LEADER) {
@@ -146,6 +147,19 @@ final class Produce {
         }
         ByteBuffer valid = validRecords(rules.of(topic), request, row, response, nowMs);
         return valid == null ? null : new PartitionBatches(partition, valid);
+    }
+
+    /** Names the leader if there is another one, so that the producer retries there without a delay (KIP-951). */
+    private void refuseMissing(ProduceRequest.ProducePartition wanted, int row, ProduceResponse response) {
+        ErrorCode error = context.errorOfMissing(wanted.topic(), wanted.partition());
+        PartitionImage state = context.stateOf(wanted.topic(), wanted.partition());
+        NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
+        if (error == ErrorCode.NOT_LEADER_OR_FOLLOWER && state != null && leader != null) {
+            response.failWithLeader(row, error, state.leader(), state.leaderEpoch());
+            response.endpoints(List.of(leader));
+        } else {
+            response.fail(row, error, null);
+        }
     }
 
     /** Validates the records and converts them to the topic's compression type. Returns null if they were rejected. */

@@ -53,6 +53,12 @@ final class ProduceInFlight {
     /** Number of incomplete rows, plus one until all rows have been offered. */
     private final AtomicInteger missing;
 
+    /**
+     * Number of rows that still use the frame, plus one until all have been offered. The frame is released before the
+     * followers have fetched, because their requests need the same memory budget.
+     */
+    private final AtomicInteger unwritten;
+
     private final @Nullable ProducedTransaction transaction;
     private boolean isVerified;
     private int nextRow;
@@ -84,6 +90,7 @@ final class ProduceInFlight {
         this.ring = ring;
         this.timedRequest = timedRequest;
         this.missing = new AtomicInteger(rows.length + 1);
+        this.unwritten = new AtomicInteger(rows.length + 1);
     }
 
     void start() {
@@ -137,6 +144,7 @@ final class ProduceInFlight {
         if (isPausing) {
             connection.resume();
         }
+        releaseRow();
         completeRow();
         return true;
     }
@@ -144,6 +152,7 @@ final class ProduceInFlight {
     private boolean offerRow(int row) {
         PartitionBatches append = rows[row];
         if (append == null) {
+            releaseRow();
             completeRow();
             return true;
         }
@@ -157,6 +166,13 @@ final class ProduceInFlight {
         if (!isPausing) {
             isPausing = true;
             connection.pause();
+        }
+    }
+
+    private void releaseRow() {
+        if (unwritten.decrementAndGet() == 0) {
+            frame.release();
+            pendingResponse.releaseFrameBudget();
         }
     }
 
@@ -178,7 +194,6 @@ final class ProduceInFlight {
             log.error("Cannot send the response to a Produce request of {}", connection, unexpected);
             connection.close("the response to a Produce request failed: " + unexpected);
         } finally {
-            frame.release();
             reportErrors();
         }
     }
@@ -205,6 +220,7 @@ final class ProduceInFlight {
     private final class Row implements AppendCallback {
         private final Partition partition;
         private final int row;
+        private boolean isReleased;
 
         Row(Partition partition, int row) {
             this.partition = partition;
@@ -214,13 +230,32 @@ final class ProduceInFlight {
         @Override
         public void onAppended(long baseOffset, long logAppendTimeMs) {
             response.succeed(row, baseOffset, logAppendTimeMs, partition.startOffset());
+            release();
             completeRow();
+        }
+
+        @Override
+        public void onWaitingForFollowers() {
+            release();
+        }
+
+        @Override
+        public long timeoutMs() {
+            return decoded.request().timeoutMs();
         }
 
         @Override
         public void onRejected(ErrorCode error, String message) {
             response.fail(row, error, message);
+            release();
             completeRow();
+        }
+
+        private void release() {
+            if (!isReleased) {
+                isReleased = true;
+                releaseRow();
+            }
         }
     }
 }

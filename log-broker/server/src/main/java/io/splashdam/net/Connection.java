@@ -173,7 +173,7 @@ public final class Connection {
         PendingResponse response;
         while ((response = pendingResponses.poll()) != null) {
             response.discard();
-            budget.release(response.frameBytes());
+            response.releaseFrameBudget();
         }
         heldBytes = 0;
     }
@@ -211,11 +211,16 @@ public final class Connection {
 
     /** Called when a pending response has been completed. Thread-safe. */
     void onResponseCompleted() {
-        if (channel.eventLoop().inEventLoop()) {
-            advance();
-        } else if (isWriteScheduled.compareAndSet(false, true)) {
+        // The caller may hold a lock or complete more responses, so further requests are never processed within this
+        // call.
+        boolean isAboutToWrite = channel.eventLoop().inEventLoop() && isAdvancing;
+        if (!isAboutToWrite && isWriteScheduled.compareAndSet(false, true)) {
             execute(writeTask);
         }
+    }
+
+    FrameBudget budget() {
+        return budget;
     }
 
     private void writeScheduled() {
@@ -340,7 +345,7 @@ public final class Connection {
             hasResponded = true;
             pendingResponses.poll();
             heldBytes -= response.frameBytes();
-            budget.release(response.frameBytes());
+            response.releaseFrameBudget();
             if (payload != Payload.NONE) {
                 hasWritten = true;
                 unsentResponses++;

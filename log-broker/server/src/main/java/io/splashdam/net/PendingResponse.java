@@ -4,6 +4,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public final class PendingResponse {
 
     private final Connection connection;
     private final int frameBytes;
+    private final AtomicBoolean isBudgetReleased = new AtomicBoolean();
 
     /** Null while the response is pending. {@link Payload#NONE} and {@link Payload#CLOSED} also mark it as complete. */
     // Only accessed through PAYLOAD.
@@ -71,6 +73,16 @@ public final class PendingResponse {
 
     int frameBytes() {
         return frameBytes;
+    }
+
+    /**
+     * Returns the size of the request to {@code queued.max.request.bytes} before the response is written, because its frame
+     * has been released. The request still counts towards the limits of its connection. Thread-safe.
+     */
+    public void releaseFrameBudget() {
+        if (!isBudgetReleased.getAndSet(true)) {
+            connection.budget().release(frameBytes);
+        }
     }
 
     /**

@@ -90,6 +90,7 @@ public final class KafkaListeners implements ListenerFactory {
                 broker.ring(),
                 broker.topics(),
                 broker.controller(),
+                broker.controlPlane(),
                 broker.groups(),
                 broker.transactions(),
                 broker.markers(),

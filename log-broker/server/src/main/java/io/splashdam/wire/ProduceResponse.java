@@ -6,6 +6,7 @@ import io.splashdam.cluster.ErrorCode;
 import io.splashdam.net.Payload;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,9 +86,11 @@ public final class ProduceResponse {
         fail(row, error, new ErrorDetails(null, List.of(), leaderId, leaderEpoch));
     }
 
-    /** Sets the addresses of the leaders that {@link #failWithLeader} named. */
+    /** Adds addresses of the leaders that {@link #failWithLeader} named. */
     public void endpoints(List<NodeEndpoint> endpoints) {
-        this.endpoints = endpoints;
+        this.endpoints = Stream.concat(this.endpoints.stream(), endpoints.stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the error code of a row. */

@@ -69,16 +69,14 @@ public record LogMetrics(LogDirectory directory, Partitions partitions, Supplier
         Family segments =
                 page.gauge("kafka_log_log_numlogsegments", "Number of segments of a partition (NumLogSegments).");
         Counts counts = new Counts();
-        for (Partition[] topic : partitions.all()) {
-            for (Partition partition : topic) {
-                String[] labels = {"topic", partition.topic(), "partition", String.valueOf(partition.number())};
-                size.addDetail(partition.log().sizeBytes(), labels);
-                end.addDetail(partition.endOffset(), labels);
-                start.addDetail(partition.startOffset(), labels);
-                segments.addDetail(partition.log().segmentCount(), labels);
-                counts.partitions++;
-                counts.offline += partition.log().isFailed() ? 1 : 0;
-            }
+        for (Partition partition : partitions.all()) {
+            String[] labels = {"topic", partition.topic(), "partition", String.valueOf(partition.number())};
+            size.addDetail(partition.log().sizeBytes(), labels);
+            end.addDetail(partition.endOffset(), labels);
+            start.addDetail(partition.startOffset(), labels);
+            segments.addDetail(partition.log().segmentCount(), labels);
+            counts.partitions++;
+            counts.offline += partition.log().isFailed() ? 1 : 0;
         }
         return counts;
     }

@@ -78,6 +78,7 @@ public final class LogDirectory implements AutoCloseable {
     private final LogCleaner cleaner;
     private boolean isRecovered;
     private boolean isClosed;
+    private boolean isClosedCleanly;
 
     private LogDirectory(
             Disk disk,
@@ -98,7 +99,7 @@ public final class LogDirectory implements AutoCloseable {
         this.writeOutage = new WriteOutage(disk);
         this.checkpointer =
                 new Checkpointer(files, journal, config, logs::values, durabilitySteps, cleanerCheckpoint, writeOutage);
-        this.services = new LogServices(files, random, checkpointer);
+        this.services = new LogServices(files, random, checkpointer, config.isReplicated());
         this.cleaner = new LogCleaner(services, checkpointer, cleanerCheckpoint);
     }
 
@@ -237,6 +238,17 @@ public final class LogDirectory implements AutoCloseable {
         disk.deleteTree(away[0]);
     }
 
+    /**
+     * Removes logs from the checkpoint and the journal, in preparation for {@link #delete}. Required if their topics
+     * still exist: the replicas may be assigned to this node again, and recovery must not continue the old logs then.
+     */
+    public synchronized void forget(Collection<PartitionLog> moved) throws IOException {
+        for (PartitionLog each : moved) {
+            checkpointer.delete(each, () -> logs.remove(CheckpointEntry.Key.of(each.id()), each));
+        }
+        checkpointer.checkpointAll();
+    }
+
     /** Returns the log of a partition, or null if there is none. */
     public @Nullable PartitionLog log(UUID topicId, int partition) {
         return logs.get(new CheckpointEntry.Key(topicId, partition));
@@ -362,6 +374,7 @@ public final class LogDirectory implements AutoCloseable {
         try {
             if (isRecovered && !isFailed()) {
                 checkpointer.close();
+                isClosedCleanly = logs.values().stream().allMatch(each -> each.checkpointOffset() == each.endOffset());
             }
         } finally {
             for (PartitionLog each : logs.values()) {
@@ -371,6 +384,11 @@ public final class LogDirectory implements AutoCloseable {
             unlock(lock);
             services.files().disk().close();
         }
+    }
+
+    /** Returns whether {@link #close} has forced all records to the disk. */
+    public synchronized boolean isClosedCleanly() {
+        return isClosedCleanly;
     }
 
     private static void unlock(AutoCloseable lock) throws IOException {

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  *  4. release the journal entries up to that sequence
  * </pre>
  *
- * <p>Runs on its own thread, or inline in tests. Methods are synchronized because a truncation on the append thread
+ * <p>Runs on its own thread, or inline in tests. Methods are synchronized because a truncation on another thread
  * must wait for a running checkpoint: otherwise that checkpoint would restore the old log end.
  */
 public final class Checkpointer implements LogCheckpoint {
@@ -343,29 +343,54 @@ public final class Checkpointer implements LogCheckpoint {
     }
 
     /**
-     * Truncates a log. The checkpoint with the new end is written first, so that no journal entry can restore the
+     * Truncates logs. The checkpoint with the new ends is written first, so that no journal entry can restore the
      * removed records after a crash.
      */
     @Override
-    public synchronized void truncate(PartitionLog truncated, TruncationFinder finder) throws IOException {
-        Truncation cut = finder.find();
+    public synchronized void truncate(Map<PartitionLog, TruncationFinder> finders) throws IOException {
+        Map<PartitionLog, Truncation> cuts = new LinkedHashMap<>();
+        for (Map.Entry<PartitionLog, TruncationFinder> each : finders.entrySet()) {
+            cuts.put(each.getKey(), each.getValue().find());
+        }
         long sequence = journal.lastCommitted();
         try {
-            truncated.coverage().uncoverFrom(cut.end().offset());
-            truncated.writeBeforeCheckpoint();
-            cleanerCheckpoint.onTruncate(truncated, cut.end().offset());
-            truncated.force(truncated.end());
-            LogEnd kept = truncated.beforeAtomic(cut.end());
-            write(Map.of(truncated, CheckpointEntry.of(truncated, sequence, kept)), sequence, false);
-            truncated.coverage().truncated(sequence, kept.offset(), nowMs);
-            if (kept.offset() < cut.end().offset()) {
-                noteDirty(truncated);
+            Map<PartitionLog, CheckpointEntry> sampled = new LinkedHashMap<>();
+            for (Map.Entry<PartitionLog, Truncation> each : cuts.entrySet()) {
+                sampled.put(each.getKey(), prepare(each.getKey(), each.getValue(), sequence));
             }
-            cut.finish().run();
+            write(sampled, sequence, false);
+            sampled.forEach((truncated, entry) -> truncated.coverage().truncated(sequence, entry.offset(), nowMs));
+            for (Map.Entry<PartitionLog, Truncation> each : cuts.entrySet()) {
+                finish(each.getKey(), each.getValue());
+            }
         } catch (IOException e) {
-            fail(truncated, e);
+            cuts.keySet().forEach(truncated -> fail(truncated, e));
             throw e;
         }
+    }
+
+    private CheckpointEntry prepare(PartitionLog truncated, Truncation cut, long sequence) throws IOException {
+        truncated.coverage().uncoverFrom(cut.end().offset());
+        truncated.writeBeforeCheckpoint();
+        cleanerCheckpoint.onTruncate(truncated, cut.end().offset());
+        truncated.force(truncated.end());
+        return CheckpointEntry.of(truncated, sequence, cut.startOffset(), truncated.beforeAtomic(cut.end()));
+    }
+
+    private void finish(PartitionLog truncated, Truncation cut) throws IOException {
+        if (truncated.checkpointOffset() < cut.end().offset()) {
+            noteDirty(truncated);
+        }
+        if (cut.startOffset() < truncated.startOffset()) {
+            // New segments may get the names of obsolete ones.
+            for (ObsoleteSegment each : obsoleteSegments) {
+                if (each.log == truncated && obsoleteSegments.remove(each)) {
+                    each.segment.file().closeWhenUnused();
+                    each.segment.deleteFiles();
+                }
+            }
+        }
+        cut.finish().run();
     }
 
     /**
@@ -407,6 +432,11 @@ public final class Checkpointer implements LogCheckpoint {
         deleted.markDeleted();
         entries.remove(CheckpointEntry.Key.of(deleted.id()));
         fileAction.run();
+    }
+
+    /** Writes a checkpoint that covers the whole journal and does not contain the logs that have been deleted. */
+    public synchronized void checkpointAll() throws IOException {
+        checkpoint(takeDue(true), false);
     }
 
     /**

@@ -133,6 +133,10 @@ final class LogRecovery {
         while (segments.size() > 1 && segments.higherKey(segments.firstKey()) <= startOffset) {
             services.discard(segments.pollFirstEntry().getValue());
         }
+        // A follower may have crashed while it replaced its log by an empty one, which has no file yet.
+        if (services.isReplicated() && startOffset == segmentBase && segments.lowerKey(segmentBase) != null) {
+            services.discard(segments.pollFirstEntry().getValue());
+        }
     }
 
     private void requireCheckpointed() throws CorruptLogException {
@@ -335,9 +339,8 @@ final class LogRecovery {
             try {
                 scanner.open(position, size);
                 while (scanner.next()
-                        && scanner.batch().baseOffset() == endOffset
+                        && continuesLog(scanner.batch())
                         && scanner.batch().nextOffset() <= limitOffset
-                        && durabilitySteps.mayKeep(scanner.batch())
                         && scanner.whole().isValid()) {
                     endOffset = scanner.batch().nextOffset();
                     position = (int) scanner.nextPosition();
@@ -354,6 +357,16 @@ final class LogRecovery {
             beginSegment(next.baseOffset());
             segment = next;
         }
+    }
+
+    /**
+     * A follower copies the gaps of a compacted log, and batches that were bound to a journal entry of another node. A node
+     * of a cluster never binds batches to its own entries.
+     */
+    private boolean continuesLog(BatchView batch) {
+        return services.isReplicated()
+                ? batch.baseOffset() >= endOffset
+                : batch.baseOffset() == endOffset && durabilitySteps.mayKeep(batch);
     }
 
     private void writeAgain(Segment segment, int from, int to) throws IOException {
@@ -464,6 +477,10 @@ final class LogRecovery {
         keptEpochs = kept;
         if (isClean && kept != null) {
             return kept;
+        }
+        if (services.isReplicated() && end.offset() == startOffset) {
+            // The epoch of lost records must not hide a lower one that the log copies next.
+            return LeaderEpochs.NONE;
         }
         long from = kept == null || checkpoint == null ? 0 : checkpoint.offset();
         LeaderEpochs epochs = kept == null ? LeaderEpochs.NONE : kept.truncatedTo(Math.max(end.offset(), 1));

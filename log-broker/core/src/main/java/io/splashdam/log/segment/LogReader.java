@@ -50,7 +50,7 @@ public final class LogReader {
         }
         BatchScanner scanner = new BatchScanner(last.file().pin());
         try {
-            scanner.open(0, limit);
+            scanner.open(last.floorByOffset(offset), limit);
             while (scanner.next()) {
                 // The batch contains the offset, or compaction has left a gap before it.
                 if (scanner.batch().nextOffset() > offset) {

@@ -1,0 +1,95 @@
+package io.splashdam.broker;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.log.LogDirectoryConfig;
+import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.partition.LeadershipListener;
+import java.io.IOException;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a broker that gets its metadata from the controllers of a cluster and replicates its partitions. */
+final class ClusterNode implements NodeMode {
+    private static final Logger log = LoggerFactory.getLogger(ClusterNode.class);
+
+    private final BrokerConfig config;
+    private final ControlPlane controlPlane;
+    private final Deque<AutoCloseable> toClose;
+    private @Nullable LogDirectory directory;
+    private @Nullable Peers peers;
+    private @Nullable Replication replication;
+
+    /** Takes ownership of the control plane, which is closed after all other components. */
+    ClusterNode(BrokerConfig config, ControlPlane controlPlane, Deque<AutoCloseable> toClose) {
+        this.config = config;
+        this.controlPlane = controlPlane;
+        this.toClose = toClose;
+        toClose.push(controlPlane);
+        toClose.push(this::markIfClean);
+    }
+
+    @Override
+    public LogDirectoryConfig directoryConfig(LogDirectoryConfig given) {
+        return given.inCluster(controlPlane.clusterId());
+    }
+
+    @Override
+    public Loaded load(LogDirectory opened, Supplier<ClusterImage> published) throws IOException {
+        directory = opened;
+        peers = Broker.loadService(Peers.Factory.class, "connect to other brokers")
+                .open(config, controlPlane.interBrokerListener(), published);
+        toClose.push(peers);
+        // The image is newer than every log here, so a log that it does not assign has been deleted or moved.
+        return new Loaded(controlPlane.register(), controlPlane.controller(published), topicId -> true, peers);
+    }
+
+    @Override
+    public void start(
+            LocalStorage storage,
+            ClusterImage image,
+            Consumer<ClusterImage> publisher,
+            Consumer<String> topicDeleted,
+            LeadershipListener leadership)
+            throws IOException {
+        ReplicationThread thread = new ReplicationThread();
+        toClose.push(thread::stop);
+        var listeners = new Replication.Listeners(publisher, topicDeleted, leadership, this::leave);
+        replication = new Replication(storage, image, controlPlane, Objects.requireNonNull(peers), thread, listeners);
+        toClose.push(replication);
+        toClose.push(controlPlane::unsubscribe);
+        controlPlane.subscribe(replication);
+    }
+
+    @Override
+    public void awaitReady() {
+        controlPlane.unfence().join();
+    }
+
+    private void leave() {
+        log.error("A log has failed, so other brokers take over the partitions. Check the disk, then restart.");
+        var unused = controlPlane.controlledShutdown();
+    }
+
+    @Override
+    public void beginShutdown() {
+        controlPlane.controlledShutdown().join();
+        Objects.requireNonNull(replication).close();
+    }
+
+    private void markIfClean() throws IOException {
+        if (directory != null && directory.isClosedCleanly()) {
+            controlPlane.markCleanShutdown();
+        }
+    }
+
+    @Override
+    public ControlPlane controlPlane() {
+        return controlPlane;
+    }
+}

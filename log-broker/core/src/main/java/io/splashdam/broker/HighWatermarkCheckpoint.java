@@ -1,0 +1,71 @@
+package io.splashdam.broker;
+
+import io.splashdam.failure.FailureText;
+import io.splashdam.log.PartitionMetadata;
+import io.splashdam.log.TopicIdPartition;
+import io.splashdam.log.disk.Disk;
+import io.splashdam.log.disk.LogFiles;
+import io.splashdam.partition.Partition;
+import io.splashdam.replication.Watermarks;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the high watermark and the last stable offset of each replica, so that a restarted leader can serve committed
+ * records before its followers are back. Logs are never truncated to these offsets, so an old or missing file is harmless.
+ *
+ * <p>The file has a line "topic-id partition high-watermark last-stable-offset" for each replica. Not thread-safe.
+ */
+final class HighWatermarkCheckpoint {
+    private static final Logger log = LoggerFactory.getLogger(HighWatermarkCheckpoint.class);
+    private static final String PATH = "high-watermarks";
+    private static final Pattern LINE = Pattern.compile("^(\\S+ \\d+) (\\d{1,18}) (\\d{1,18})$", Pattern.MULTILINE);
+
+    private final Disk disk;
+    private final Map<String, Watermarks.Committed> loaded = new HashMap<>();
+    private String written;
+
+    HighWatermarkCheckpoint(Disk disk) throws IOException {
+        this.disk = disk;
+        written = StandardCharsets.UTF_8.decode(LogFiles.read(disk, PATH)).toString();
+        LINE.matcher(written)
+                .results()
+                .forEach(line -> loaded.put(
+                        line.group(1),
+                        new Watermarks.Committed(Long.parseLong(line.group(2)), Long.parseLong(line.group(3)))));
+    }
+
+    /** Returns the offsets of a replica that the file had at the start of the broker. */
+    Watermarks.Committed of(TopicIdPartition id) {
+        return loaded.getOrDefault(key(id), new Watermarks.Committed(0, 0));
+    }
+
+    /** Replaces the file if an offset has changed. */
+    void write(List<Partition> replicas) {
+        StringBuilder text = new StringBuilder();
+        for (Partition each : replicas) {
+            Watermarks.Committed committed = each.committed();
+            text.append(
+                    key(each.log().id()) + ' ' + committed.highWatermark() + ' ' + committed.lastStableOffset() + '\n');
+        }
+        try {
+            if (!written.contentEquals(text)) {
+                LogFiles.replace(disk, PATH, StandardCharsets.UTF_8.encode(text.toString()));
+                written = text.toString();
+            }
+        } catch (IOException e) {
+            // Appends and checkpoints report a full or failed disk.
+            log.debug("Could not write {}: {}", PATH, FailureText.of(e));
+        }
+    }
+
+    private static String key(TopicIdPartition id) {
+        return PartitionMetadata.encode(id.topicId()) + ' ' + id.partition();
+    }
+}

@@ -1,0 +1,65 @@
+package io.splashdam.broker;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.controller.Controller;
+import io.splashdam.log.LogDirectoryConfig;
+import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.partition.LeadershipListener;
+import java.io.IOException;
+import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps in the life of a {@link Broker} that differ between a single node and a node of a cluster. They are called in
+ * the order of their declaration, by the thread that starts or stops the broker.
+ */
+interface NodeMode {
+    /** Completes the settings of the data directory. */
+    LogDirectoryConfig directoryConfig(LogDirectoryConfig config);
+
+    /**
+     * Reads the metadata, before the logs are recovered.
+     *
+     * @param published returns the last image that the broker has applied
+     */
+    Loaded load(LogDirectory directory, Supplier<ClusterImage> published) throws IOException;
+
+    /** Opens the partitions, and applies changes of the metadata to them from now on. */
+    void start(
+            LocalStorage storage,
+            ClusterImage image,
+            Consumer<ClusterImage> publisher,
+            Consumer<String> topicDeleted,
+            LeadershipListener leadership)
+            throws IOException;
+
+    /** Starts to serve the requests of {@code splashdam backup}, if the node supports them. */
+    default void serveBackups(LocalStorage storage, ScheduledExecutorService timer) {}
+
+    /** Called when the listeners are open. Blocks until the broker may serve clients. */
+    default void awaitReady() {}
+
+    /** Called before the listeners are closed. */
+    default void beginShutdown() {}
+
+    /** Returns the connection to the controllers, or null on a single node. */
+    default @Nullable ControlPlane controlPlane() {
+        return null;
+    }
+
+    /**
+     * The metadata at the start.
+     *
+     * @param isObsolete whether logs of a topic that the image does not assign to this node may be deleted
+     * @param peers null on a single node
+     */
+    record Loaded(
+            ClusterImage image,
+            Controller controller,
+            Predicate<UUID> isObsolete,
+            @Nullable Peers peers) {}
+}

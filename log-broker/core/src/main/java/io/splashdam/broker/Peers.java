@@ -1,0 +1,30 @@
+package io.splashdam.broker;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.follower.LeaderConnection;
+import java.util.function.Supplier;
+
+/** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */
+public interface Peers extends AutoCloseable {
+    /**
+     * Returns a new connection on which this broker fetches as a follower.
+     *
+     * @param brokerEpoch the epoch of this broker's registration
+     */
+    LeaderConnection connectToLeader(int leaderId, long brokerEpoch);
+
+    @Override
+    void close();
+
+    /** Creates the implementation. Loaded with {@link java.util.ServiceLoader}, because this module has no network code. */
+    interface Factory {
+        /**
+         * Creates a client without connections.
+         *
+         * @param listener the name of the listener that brokers use to connect to each other
+         * @param image returns the current metadata, which has the addresses
+         */
+        Peers open(BrokerConfig config, String listener, Supplier<ClusterImage> image);
+    }
+}

@@ -1,0 +1,258 @@
+package io.splashdam.broker;
+
+import io.splashdam.cluster.BrokerImage;
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.PartitionImage;
+import io.splashdam.cluster.TopicImage;
+import io.splashdam.config.ReplicationConfig;
+import io.splashdam.config.TopicConfig;
+import io.splashdam.controller.MetadataListener;
+import io.splashdam.failure.FailureText;
+import io.splashdam.follower.LogAdjustment;
+import io.splashdam.follower.ReplicaFetcher;
+import io.splashdam.follower.Scheduler;
+import io.splashdam.log.LogCheckpoint;
+import io.splashdam.log.PartitionLog;
+import io.splashdam.partition.LeaderServices;
+import io.splashdam.partition.Leadership;
+import io.splashdam.partition.LeadershipListener;
+import io.splashdam.partition.Partition;
+import io.splashdam.partition.Partitions;
+import io.splashdam.replication.IsrChannel;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the replicas of a broker in a cluster leaders or followers, as the metadata says. Each change has the same steps:
+ * close the partition, wait until the ring has flushed its appends, change the log if necessary, and open a new partition.
+ *
+ * <p>Methods are synchronized, because images arrive on the control plane's thread and truncations on the scheduler's.
+ * Neither the ring nor a network thread takes this lock.
+ */
+final class Replication implements MetadataListener, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Replication.class);
+    private static final long TICK_MS = 250;
+
+    /** The leader epoch of a replica that has no role yet. */
+    private static final int NO_EPOCH = -1;
+
+    private final LocalStorage storage;
+    private final Partitions partitions;
+    private final Scheduler scheduler;
+    private final Listeners listeners;
+    private final ReplicationConfig config;
+    private final long brokerEpoch;
+    private final HighWatermarkCheckpoint checkpoint;
+    private final Replicas replicas;
+    private final LeaderServices leaderServices;
+    private final ReplicaFetcher.Services fetcherServices;
+    private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
+    private volatile ClusterImage image;
+    private long checkpointedMs;
+    private boolean isClosed;
+    private boolean hasFailed;
+
+    /**
+     * The components that are notified.
+     *
+     * @param publisher receives each image when its logs exist, and before its leaders are announced
+     * @param storageFailed is run once if a log or the journal has failed, so that other brokers can take over
+     */
+    record Listeners(
+            Consumer<ClusterImage> publisher,
+            Consumer<String> topicDeleted,
+            LeadershipListener leadership,
+            Runnable storageFailed) {}
+
+    /** @param registered contains the registration of this process; the directory has been recovered for it */
+    Replication(
+            LocalStorage storage,
+            ClusterImage registered,
+            IsrChannel controller,
+            Peers peers,
+            Scheduler scheduler,
+            Listeners listeners)
+            throws IOException {
+        this.storage = storage;
+        this.partitions = storage.partitions();
+        this.scheduler = scheduler;
+        this.listeners = listeners;
+        image = registered;
+        config = storage.config().current().replication();
+        brokerEpoch =
+                Objects.requireNonNull(registered.broker(registered.nodeId())).epoch();
+        checkpoint = new HighWatermarkCheckpoint(storage.directory().disk());
+        checkpointedMs = scheduler.nowMs();
+        replicas = new Replicas(
+                storage,
+                registered,
+                listeners.publisher(),
+                listeners.topicDeleted(),
+                (opened, state) -> Partition.follower(opened, NO_EPOCH, checkpoint.of(opened.id())));
+        leaderServices = new LeaderServices(controller, id -> image.broker(id), scheduler::nowMs, config.maxLagMs());
+        fetcherServices = new ReplicaFetcher.Services(
+                leader -> peers.connectToLeader(leader, brokerEpoch),
+                storage.ring(),
+                scheduler,
+                this::adjustLogs,
+                config.fetchWaitMs());
+        scheduler.schedule(TICK_MS, this::tick);
+    }
+
+    @Override
+    public synchronized void onImage(ClusterImage next) throws IOException {
+        if (isClosed) {
+            return;
+        }
+        ClusterImage before = image;
+        image = next;
+        closeOutdated();
+        try {
+            replicas.onImage(next);
+        } finally {
+            closeOutdated();
+            assignRoles();
+            StateChangeLog.write(before, next);
+        }
+    }
+
+    /** Returns the state of a replica, or null if this process must neither lead nor follow it. */
+    private @Nullable PartitionImage stateOf(Partition partition) {
+        BrokerImage self = image.broker(image.nodeId());
+        boolean isRegistered = self != null && self.epoch() == brokerEpoch;
+        return isClosed
+                        || !isRegistered
+                        || partition.log().isDeleted()
+                        || partition.log().isFailed()
+                ? null
+                : Replicas.assignmentOf(partition.log().id(), image);
+    }
+
+    private void closeOutdated() {
+        List<Partition> outdated = partitions.all();
+        outdated.removeIf(each -> {
+            PartitionImage state = stateOf(each);
+            return each.isClosed() || (state != null && state.leaderEpoch() == each.leaderEpoch());
+        });
+        closeAndFlush(outdated);
+        outdated.stream().filter(Partition::isLeader).forEach(listeners.leadership()::onResigned);
+    }
+
+    /** Afterwards the ring does not use the logs, so they belong to this thread. */
+    private void closeAndFlush(List<Partition> ending) {
+        if (!ending.isEmpty()) {
+            ending.forEach(Partition::close);
+            storage.ring().runAndWait(nowMs -> {});
+        }
+    }
+
+    private void assignRoles() {
+        for (TopicImage topic : image.topics()) {
+            int minIsr =
+                    TopicConfig.of(storage.config().current(), topic.configs()).minInSyncReplicas();
+            for (Partition each : partitions.of(topic.id())) {
+                assignRole(each, minIsr);
+            }
+        }
+        fetchers.values().forEach(ReplicaFetcher::wakeUp);
+    }
+
+    private void assignRole(Partition current, int minIsr) {
+        PartitionImage state = stateOf(current);
+        Leadership leadership = current.leadership();
+        // After a failed force a log may end with records that are not durable.
+        if (state == null || storage.directory().isFailed()) {
+            return;
+        }
+        if (!current.isClosed()) {
+            if (leadership != null) {
+                leadership.update(state, minIsr);
+            }
+        } else if (state.leader() == image.nodeId()) {
+            Partition leader = Partition.leader(current.log(), state, minIsr, current.committed(), leaderServices);
+            leader.setTrafficListener(storage.traffic().of(leader.topic()));
+            partitions.put(leader);
+            listeners.leadership().onElected(leader);
+        } else {
+            follow(current, state, 0);
+        }
+    }
+
+    private void follow(Partition closed, PartitionImage state, long minFetchOffset) {
+        Partition follower = Partition.follower(closed.log(), state.leaderEpoch(), closed.committed());
+        partitions.put(follower);
+        if (state.leader() != PartitionImage.NO_LEADER) {
+            fetchers.computeIfAbsent(state.leader(), id -> new ReplicaFetcher(id, fetcherServices))
+                    .add(follower, minFetchOffset);
+        }
+    }
+
+    /** Truncates the logs of followers with a single checkpoint. Other partitions accept appends meanwhile. */
+    private synchronized void adjustLogs(List<LogAdjustment> requested) {
+        // The response of a former leader must not truncate the log of a later epoch.
+        List<LogAdjustment> due =
+                requested.stream().filter(each -> !each.partition().isClosed()).toList();
+        closeAndFlush(due.stream().map(LogAdjustment::partition).toList());
+        if (due.isEmpty() || storage.directory().isFailed()) {
+            return;
+        }
+        Map<PartitionLog, LogCheckpoint.TruncationFinder> finders = new LinkedHashMap<>();
+        due.forEach(each -> finders.put(each.partition().log(), each::plan));
+        try {
+            storage.directory().checkpointer().truncate(finders);
+        } catch (IOException e) {
+            log.error("Could not truncate {}: {}", finders.keySet(), FailureText.of(e));
+            finders.keySet().forEach(each -> each.fail(e));
+        }
+        for (LogAdjustment each : due) {
+            PartitionImage state = stateOf(each.partition());
+            if (state != null) {
+                StateChangeLog.write(each);
+                follow(each.partition(), state, each.minFetchOffset());
+            }
+        }
+        fetchers.values().forEach(ReplicaFetcher::wakeUp);
+    }
+
+    private synchronized void tick() {
+        if (isClosed) {
+            return;
+        }
+        scheduler.schedule(TICK_MS, this::tick);
+        List<Partition> all = partitions.all();
+        boolean isFailed = storage.directory().isFailed();
+        for (Partition each : all) {
+            Leadership leadership = each.leadership();
+            if (leadership != null) {
+                leadership.tick();
+            }
+            isFailed |= each.log().isFailed();
+        }
+        if (isFailed && !hasFailed) {
+            hasFailed = true;
+            listeners.storageFailed().run();
+        }
+        if (scheduler.nowMs() - checkpointedMs >= config.checkpointIntervalMs()) {
+            checkpointedMs = scheduler.nowMs();
+            checkpoint.write(all);
+        }
+    }
+
+    /** Ends all roles, which completes the requests that wait for followers. */
+    @Override
+    public synchronized void close() {
+        if (!isClosed) {
+            isClosed = true;
+            closeOutdated();
+            checkpoint.write(partitions.all());
+        }
+    }
+}

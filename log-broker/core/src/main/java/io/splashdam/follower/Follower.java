@@ -1,0 +1,142 @@
+package io.splashdam.follower;
+
+import io.splashdam.cluster.ErrorCode;
+import io.splashdam.follower.LeaderConnection.Diverged;
+import io.splashdam.follower.LeaderConnection.Fetched;
+import io.splashdam.follower.LeaderConnection.OutOfRange;
+import io.splashdam.follower.LeaderConnection.Position;
+import io.splashdam.follower.LeaderConnection.Records;
+import io.splashdam.follower.LeaderConnection.Refused;
+import io.splashdam.follower.LogAdjustment.Kind;
+import io.splashdam.log.EpochEnd;
+import io.splashdam.partition.Partition;
+import io.splashdam.record.BatchView;
+import java.nio.ByteBuffer;
+
+/** Decides what one replica fetches, and what it does with the leader's response. Guarded by its {@link ReplicaFetcher}. */
+final class Follower {
+    private final Partition partition;
+    private final long minFetchOffset;
+    private final Backoff backoff = new Backoff();
+    private final BatchView view = new BatchView();
+
+    sealed interface Action {}
+
+    /** Appends the batches, which may be none, and then takes over the leader's offsets. */
+    record Append(Records records) implements Action {}
+
+    record Adjust(LogAdjustment adjustment) implements Action {}
+
+    record Retry(String reason) implements Action {}
+
+    Follower(Partition partition, long minFetchOffset) {
+        this.partition = partition;
+        this.minFetchOffset = minFetchOffset;
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    Backoff backoff() {
+        return backoff;
+    }
+
+    /** Reports only flushed records, so that a committed record is durable on every in-sync replica. */
+    Position position() {
+        long end = partition.flushedEnd();
+        return new Position(
+                partition.log().id(),
+                partition.leaderEpoch(),
+                Math.max(end, minFetchOffset),
+                partition.log().epochAt(end - 1),
+                partition.startOffset());
+    }
+
+    Action decide(Fetched fetched) {
+        if (fetched instanceof Records records) {
+            return onRecords(records);
+        }
+        if (fetched instanceof Diverged diverged) {
+            return onDiverged(diverged.end());
+        }
+        if (fetched instanceof OutOfRange range) {
+            return onOutOfRange(range);
+        }
+        return new Retry(((Refused) fetched).error().name());
+    }
+
+    /**
+     * Truncates to where the leader's epoch ends in either log. If this log does not have that epoch, the next fetch
+     * compares an earlier one (KIP-101, KIP-279).
+     */
+    private Action onDiverged(EpochEnd leaders) {
+        long offset = Math.min(
+                leaders.endOffset(),
+                partition.log().endOffsetForEpoch(leaders.epoch()).endOffset());
+        return offset >= 0 && offset < partition.flushedEnd()
+                ? adjust(Kind.TRUNCATE, offset, 0)
+                : new Retry("the leader reports a divergence at offset " + leaders.endOffset() + " of epoch "
+                        + leaders.epoch() + ", which this log does not have");
+    }
+
+    private Action onOutOfRange(OutOfRange leaders) {
+        if (leaders.logEndOffset() < partition.flushedEnd()) {
+            return adjust(Kind.TRUNCATE, leaders.logEndOffset(), 0);
+        }
+        return leaders.logStartOffset() > partition.flushedEnd()
+                ? adjust(Kind.RESTART, leaders.logStartOffset(), 0)
+                : new Retry(ErrorCode.OFFSET_OUT_OF_RANGE.name());
+    }
+
+    private Action onRecords(Records fetched) {
+        ByteBuffer batches = fetched.batches();
+        int validBytes = validBytes(batches);
+        if (validBytes > 0 || !view.wrap(batches, batches.position()).isComplete()) {
+            return new Append(new Records(
+                    batches.slice(batches.position(), validBytes), fetched.highWatermark(), fetched.logStartOffset()));
+        }
+        long end = partition.flushedEnd();
+        boolean isEmpty = end == partition.startOffset();
+        if (!isIntact()) {
+            return new Retry(
+                    "the batch at offset " + end + " is damaged, of a later leader epoch, or not in record format 2");
+        }
+        if (view.baseOffset() < end && isEmpty) {
+            // The leader's log start offset is within this batch.
+            return adjust(Kind.RESTART, view.baseOffset(), end);
+        }
+        if (view.lastOffset() - end > Integer.MAX_VALUE) {
+            return adjust(isEmpty ? Kind.RESTART : Kind.SKIP, view.baseOffset(), 0);
+        }
+        return new Retry(
+                "the batch at offset " + view.baseOffset() + " does not continue the log, which ends at " + end);
+    }
+
+    /**
+     * Returns the size of the batches that can be appended. Their records are not checked: the leader has done so, and a
+     * replica must equal its log in any case.
+     */
+    private int validBytes(ByteBuffer batches) {
+        long end = partition.flushedEnd();
+        long nextOffset = end;
+        int at = batches.position();
+        while (view.wrap(batches, at).isComplete()
+                && isIntact()
+                && view.baseOffset() >= nextOffset
+                && view.lastOffset() - end <= Integer.MAX_VALUE) {
+            nextOffset = view.nextOffset();
+            at += view.sizeBytes();
+        }
+        return at - batches.position();
+    }
+
+    /** A former leader may truncate and overwrite its file while the kernel is still sending it (KAFKA-18723). */
+    private boolean isIntact() {
+        return view.isValid() && view.leaderEpoch() <= partition.leaderEpoch();
+    }
+
+    private Action adjust(Kind kind, long offset, long fetchFrom) {
+        return new Adjust(new LogAdjustment(partition, kind, offset, fetchFrom));
+    }
+}

@@ -1,0 +1,127 @@
+package io.splashdam.peer;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.splashdam.broker.Peers;
+import io.splashdam.cluster.BrokerImage;
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.Node;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.ReplicationConfig;
+import io.splashdam.follower.LeaderConnection;
+import io.splashdam.net.Buffers;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Connects to other brokers at the addresses that the metadata has for them. Thread-safe. */
+public final class NetworkPeers implements Peers {
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+
+    private final int nodeId;
+    private final ReplicationConfig replication;
+    private final String listener;
+    private final Supplier<ClusterImage> image;
+    private final EventLoopGroup loops;
+    private final Bootstrap bootstrap;
+    private final Map<Destination, PeerConnection> shared = new ConcurrentHashMap<>();
+
+    /** Looking up a host name may block, which must not delay the other connections. Idle threads end by themselves. */
+    private final Executor resolver =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("splashdam-resolver", true));
+
+    /** Each API has its own connection, because a response that waits for replication delays all later ones. */
+    private record Destination(int brokerId, short apiKey) {}
+
+    /** Provides the implementation to the broker. */
+    public static final class Provider implements Peers.Factory {
+        @Override
+        public Peers open(BrokerConfig config, String listener, Supplier<ClusterImage> image) {
+            return new NetworkPeers(config, listener, image);
+        }
+    }
+
+    private NetworkPeers(BrokerConfig config, String listener, Supplier<ClusterImage> image) {
+        this.nodeId = config.nodeId();
+        this.replication = config.replication();
+        this.listener = listener;
+        this.image = image;
+        boolean hasEpoll = Epoll.isAvailable();
+        loops = new MultiThreadIoEventLoopGroup(
+                config.network().limits().threads(),
+                new DefaultThreadFactory("splashdam-peer", true),
+                hasEpoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        bootstrap = new Bootstrap()
+                .channel(hasEpoll ? EpollSocketChannel.class : NioSocketChannel.class)
+                .option(ChannelOption.ALLOCATOR, Buffers.pool())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(4 << 10, 16 << 10, 2 << 20))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, true);
+    }
+
+    @Override
+    public LeaderConnection connectToLeader(int leaderId, long brokerEpoch) {
+        return new FetchConnection(connect(leaderId), nodeId, brokerEpoch, replication);
+    }
+
+    /**
+     * Sends a request whose response has no records. Fails with an {@link IOException} if the broker is offline or does not
+     * respond in time. The request is not repeated.
+     */
+    CompletableFuture<ApiMessage> send(int brokerId, ApiMessage request, short maxVersion) {
+        CompletableFuture<ApiMessage> future = new CompletableFuture<>();
+        shared.compute(
+                        new Destination(brokerId, request.apiKey()),
+                        (to, known) -> known == null || known.isClosed() ? connect(brokerId) : known)
+                .send(new PeerConnection.Request(
+                        request,
+                        maxVersion,
+                        (response, frame) -> future.complete(response),
+                        reason -> future.completeExceptionally(new IOException("broker " + brokerId + ": " + reason))));
+        return future;
+    }
+
+    private PeerConnection connect(int brokerId) {
+        BrokerImage broker = image.get().broker(brokerId);
+        Node address = broker == null ? null : broker.listeners().get(listener);
+        PeerConnection connection = new PeerConnection(loops.next(), "broker-" + nodeId, () -> isOnline(broker));
+        if (address == null) {
+            connection.close("the broker has no listener " + listener + "; check inter.broker.listener.name");
+        } else {
+            resolver.execute(
+                    () -> connection.connect(bootstrap, new InetSocketAddress(address.host(), address.port())));
+        }
+        return connection;
+    }
+
+    private boolean isOnline(@Nullable BrokerImage connected) {
+        if (connected == null) {
+            return false;
+        }
+        BrokerImage current = image.get().broker(connected.id());
+        return current != null && current.epoch() == connected.epoch() && !current.isFenced();
+    }
+
+    @Override
+    public void close() {
+        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}
