@@ -35,7 +35,7 @@ class ArchitectureTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("broker"),
             Set.of("broker.metrics", "local"),
-            Set.of("controller"),
+            Set.of("controller", "coordinator.routing"),
             Set.of("coordinator.group", "coordinator.transaction"),
             Set.of("coordinator.group.offset"),
             Set.of("coordinator.group.consumer"),

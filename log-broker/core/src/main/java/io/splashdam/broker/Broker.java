@@ -2,18 +2,16 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.cluster.TransactionVersion;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.config.ListenerConfig;
-import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.BrokerConfigChanges;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.GroupConfigChanges;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.group.GroupCoordinator;
+import io.splashdam.coordinator.routing.TransactionVerifier;
 import io.splashdam.coordinator.transaction.MarkerWriter;
 import io.splashdam.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.local.LocalClient;
@@ -23,8 +21,6 @@ import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.log.disk.Disk;
 import io.splashdam.log.recovery.RecoveryReport;
 import io.splashdam.observe.Metrics;
-import io.splashdam.partition.LeadershipListener;
-import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
 import io.splashdam.ring.DisruptorRing;
 import io.splashdam.ring.InlineRing;
@@ -64,9 +60,7 @@ public final class Broker implements AutoCloseable {
     private final Topics topics;
     private final BrokerConfigChanges brokerConfigChanges;
     private final GroupConfigChanges groupSettings;
-    private final GroupCoordinator groups;
-    private final TransactionMarkers markers;
-    private final TransactionCoordinator transactions;
+    private final Coordinators coordinators;
     private final LocalClient client;
     private final Deque<AutoCloseable> toClose;
     private final BrokerMonitoring monitoring;
@@ -123,27 +117,18 @@ public final class Broker implements AutoCloseable {
         topics = new Topics(controller, this.config, this::image);
         brokerConfigChanges = new BrokerConfigChanges(controller, this.config, this::image);
         groupSettings = new GroupConfigChanges(controller, this.config);
-        groups = closeOnShutdown(groupCoordinator(random));
-        markers = new TransactionMarkers(this::image, partitions, ring, groups, clock);
-        transactions = closeOnShutdown(transactionCoordinator());
+        coordinators = closeOnShutdown(createCoordinators(loaded.peers(), random));
         LocalStorage storage = new LocalStorage(directory, partitions, ring, this.config, monitoring.topics());
-        mode.start(storage, image, this::publish, groups::onTopicDeleted, new LeadershipListener() {
-            @Override
-            public void onElected(Partition partition) {}
-
-            @Override
-            public void onResigned(Partition partition) {}
-        });
-        groups.start(this::readClocks);
-        transactions.start(this::readClocks);
+        mode.start(storage, image, this::publish, groups()::onTopicDeleted, coordinators);
+        coordinators.start(this::readClocks);
         client = new LocalClient(
                 this::image,
                 partitions,
                 ring,
                 topics,
-                new CommittedOffsets(groups, this::image),
+                new CommittedOffsets(groups(), this::image),
                 new TransactionalProducers(
-                        this::image, partitions, ring, transactions, groups, config.transaction(), clock));
+                        this::image, partitions, ring, transactions(), groups(), config.transaction(), clock));
 
         if (config.cleaning().isEnabled()) {
             LogCleanerThread logCleanerThread =
@@ -165,7 +150,7 @@ public final class Broker implements AutoCloseable {
                         () -> config().storage().producerIdExpirationMs())
                 .every(config.storage().retentionCheckIntervalMs(), timer);
         mode.serveBackups(storage, timer);
-        monitoring.onComponentsStarted(directory, ring, groups, transactions);
+        monitoring.onComponentsStarted(directory, ring, groups(), transactions());
     }
 
     /**
@@ -223,22 +208,19 @@ public final class Broker implements AutoCloseable {
                         + " io.splashdam:splashdam-server."));
     }
 
-    private GroupCoordinator groupCoordinator(RandomGenerator random) {
-        TopicImage offsets = image.topic(ClusterImage.OFFSETS_TOPIC);
-        int count = offsets == null ? config().group().offsetsTopicPartitions() : offsets.partitions();
-        InternalTopicLog offsetsLog = new InternalTopicLog(
-                number -> partitionOf(ClusterImage.OFFSETS_TOPIC, number),
+    private Coordinators createCoordinators(@Nullable Peers peers, RandomGenerator random) {
+        var components = new Coordinators.Components(
+                config(),
+                this::image,
+                partitions,
                 ring,
                 clock,
-                () -> topics.findOrCreateOffsets().thenApply(Controller.Outcome::error));
-        return new GroupCoordinator(
-                config().group(),
-                count,
-                TopicConfig.defaults().maxMessageBytes(),
-                offsetsLog,
                 random,
-                new GroupEvents(monitoring.groups()),
-                this::image);
+                controller::nextProducerId,
+                new GroupEvents(monitoring.groups()));
+        return peers == null
+                ? Coordinators.ofSingleNode(components, topics)
+                : Coordinators.ofCluster(components, peers);
     }
 
     private static LogDirectoryConfig directoryConfig(BrokerConfig config, FileDescriptors descriptors) {
@@ -248,30 +230,6 @@ public final class Broker implements AutoCloseable {
 
     private static int maxConnections(BrokerConfig config) {
         return config.network().limits().maxConnections();
-    }
-
-    private TransactionCoordinator transactionCoordinator() {
-        TopicImage topic = image.topic(ClusterImage.TRANSACTIONS_TOPIC);
-        int count = topic == null ? config().transaction().topicPartitions() : topic.partitions();
-        InternalTopicLog log = new InternalTopicLog(
-                number -> partitionOf(ClusterImage.TRANSACTIONS_TOPIC, number),
-                ring,
-                clock,
-                () -> topics.findOrCreateTransactions().thenApply(Controller.Outcome::error));
-        return new TransactionCoordinator(
-                config().transaction(),
-                count,
-                TopicConfig.defaults().maxMessageBytes(),
-                log,
-                markers::writeAll,
-                controller::nextProducerId,
-                () -> image.features().transactionVersion() >= TransactionVersion.VERSION_2,
-                new TransactionEvents());
-    }
-
-    private @Nullable Partition partitionOf(String internalTopic, int number) {
-        TopicImage topic = image.topic(internalTopic);
-        return topic == null ? null : partitions.leader(topic.id(), number);
     }
 
     private ClockReading readClocks() {
@@ -292,6 +250,7 @@ public final class Broker implements AutoCloseable {
 
     private void publish(ClusterImage changed) {
         image = changed;
+        coordinators.onMetadataChanged();
     }
 
     /** Returns the current settings of this broker. */
@@ -358,17 +317,22 @@ public final class Broker implements AutoCloseable {
 
     /** Returns the transaction coordinator. It creates {@code __transaction_state} when the first producer needs it. */
     public TransactionCoordinator transactions() {
-        return transactions;
+        return coordinators.transactions();
     }
 
     /** Returns the log that transaction markers are written to. */
     public MarkerWriter markers() {
-        return markers;
+        return coordinators.markers();
+    }
+
+    /** Returns the verifier for the first writes of transactions. */
+    public TransactionVerifier verifier() {
+        return coordinators.verifier();
     }
 
     /** Returns the group coordinator. It creates {@code __consumer_offsets} when the first group needs it. */
     public GroupCoordinator groups() {
-        return groups;
+        return coordinators.groups();
     }
 
     /** Returns the in-process client. */

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of a coordinator's internal topic. Appends the coordinator's records through the ring, like all other
- * records. Creates the topic when the first record is written.
+ * The log of a coordinator's internal topic on a single node. Appends the coordinator's records through the ring, like
+ * all other records. Creates the topic when the first record is written.
  *
  * <p>{@link #append} and {@link #load} are called on the coordinator's thread. Appends wait here in order until the
  * topic exists, and then in the ring until there is space. The coordinator's limit on pending bytes also limits them.
@@ -104,7 +104,7 @@ final class InternalTopicLog implements ShardLog {
     }
 
     /** Coordinators verify transactions before they append, so the partition does not have to. */
-    private static AppendRule ruleOf(@Nullable TransactionWrite transaction) {
+    static AppendRule ruleOf(@Nullable TransactionWrite transaction) {
         if (transaction instanceof TransactionWrite.EndMarker endMarker) {
             return endMarker.isVersion2() ? AppendRule.MARKER_V2 : AppendRule.MARKER;
         }
@@ -163,9 +163,13 @@ final class InternalTopicLog implements ShardLog {
     @Override
     public void load(int partition, LogReplay into) throws IOException {
         Partition from = location.of(partition);
-        if (from == null) {
-            return;
+        if (from != null) {
+            replay(from, into);
         }
+    }
+
+    /** Passes all records below the high watermark to {@code into}. */
+    static void replay(Partition from, LogReplay into) {
         try (LocalReader reader = new LocalReader(from, from.startOffset(), IsolationLevel.READ_UNCOMMITTED)) {
             CoordinatorBatches decoder = new CoordinatorBatches();
             while (!reader.isAtEnd()) {

@@ -2,11 +2,12 @@ package io.splashdam.broker;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
+import io.splashdam.coordinator.routing.TransactionPeers;
 import io.splashdam.follower.LeaderConnection;
 import java.util.function.Supplier;
 
 /** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */
-public interface Peers extends AutoCloseable {
+public interface Peers extends TransactionPeers, AutoCloseable {
     /**
      * Returns a new connection on which this broker fetches as a follower.
      *

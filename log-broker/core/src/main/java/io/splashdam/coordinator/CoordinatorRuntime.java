@@ -1,17 +1,23 @@
 package io.splashdam.coordinator;
 
 import io.splashdam.cluster.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs the shards of all partitions of one internal topic. Loads them, passes requests and the time to them, appends
- * the records that they decide, and sends responses when the records that they depend on are committed.
+ * Runs the shards of those partitions of an internal topic that this broker leads. Loads them, passes requests and the
+ * time to them, appends the records that they decide, and sends responses when the records that they depend on are
+ * committed.
  *
  * <p>{@link #submit} can be called by any thread. {@link #doWork} must always be called by the same thread, which owns
  * all other state: a {@link ShardThread}, or the thread of a simulation. The records that one step decides for a
@@ -24,9 +30,15 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     private static final int MAX_EVENTS_PER_STEP = 1_024;
 
     private final CoordinatorRuntimeConfig config;
-    private final ShardContext<S>[] slots;
+    private final Supplier<S> newShard;
+    private final BiConsumer<Effect, ShardTerm> effects;
+
+    /** The partitions that this broker leads. Each election creates a new context. */
+    private final Map<Integer, ShardContext<S>> slots = new ConcurrentHashMap<>();
+
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private final AtomicLong pendingBytes = new AtomicLong();
+    private final AtomicLong unexpectedErrors = new AtomicLong();
     private volatile Runnable wakeUp = () -> {};
     private volatile boolean isClosed;
     private volatile boolean isDrained;
@@ -38,39 +50,49 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     }
 
     /** Creates a runtime for shards whose decisions have no effects. */
-    public CoordinatorRuntime(CoordinatorRuntimeConfig config, int partitions, Supplier<S> newShard, ShardLog log) {
-        this(config, partitions, newShard, log, effect -> {
+    public CoordinatorRuntime(CoordinatorRuntimeConfig config, Supplier<S> newShard) {
+        this(config, newShard, (effect, term) -> {
             throw new IllegalStateException("Expected no effects, but found " + effect);
         });
     }
 
     /**
-     * Creates a runtime. Its shards are loaded by the first calls of {@link #doWork}.
+     * Creates a runtime without shards.
      *
      * @param effects executes the effects of a decision after it is committed, on the thread that calls {@link
      *     #doWork}; must not block
      */
-    @SuppressWarnings({"unchecked", "rawtypes"})
     public CoordinatorRuntime(
-            CoordinatorRuntimeConfig config,
-            int partitions,
-            Supplier<S> newShard,
-            ShardLog log,
-            Consumer<Effect> effects) {
-        if (partitions < 1) {
-            throw new IllegalArgumentException("Expected at least one partition, but got " + partitions);
-        }
+            CoordinatorRuntimeConfig config, Supplier<S> newShard, BiConsumer<Effect, ShardTerm> effects) {
         this.config = config;
-        this.slots = new ShardContext[partitions];
-        for (int partition = 0; partition < partitions; partition++) {
-            slots[partition] =
-                    new ShardContext<>(partition, config, newShard, log, this::enqueue, pendingBytes, effects);
-        }
+        this.newShard = newShard;
+        this.effects = effects;
     }
 
-    /** Returns the number of partitions of the internal topic. */
-    public int partitions() {
-        return slots.length;
+    /**
+     * Makes this broker the coordinator for a partition. A later call of {@link #doWork} loads the shard. This method and
+     * {@link #resign} can be called by any thread, one at a time.
+     *
+     * @param log must reject appends after the leader epoch has ended
+     */
+    public void elect(int partition, int leaderEpoch, ShardLog log) {
+        ShardContext.Shared<S> shared =
+                new ShardContext.Shared<>(config, newShard, this::enqueue, effects, pendingBytes, unexpectedErrors);
+        if (slots.putIfAbsent(partition, new ShardContext<>(partition, leaderEpoch, log, shared)) != null) {
+            throw new IllegalStateException("Expected a resignation from partition " + partition
+                    + ", but it was elected again in epoch " + leaderEpoch);
+        }
+        // An event, unlike a plain wake-up, is also noticed by a thread that is about to park.
+        enqueue(now -> {});
+    }
+
+    /** Gives up a partition. Its waiting and future requests fail with NOT_COORDINATOR, and its timers are dropped. */
+    public void resign(int partition) {
+        ShardContext<S> slot = slots.remove(partition);
+        if (slot != null) {
+            slot.markResigned();
+            enqueue(now -> slot.close());
+        }
     }
 
     /** Returns the size in bytes of all requests that are queued or wait for their response. */
@@ -83,16 +105,12 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
      * bug. Can be called by any thread.
      */
     public long unexpectedErrors() {
-        long broken = 0;
-        for (ShardContext<S> slot : slots) {
-            broken += slot.unexpectedErrors();
-        }
-        return broken;
+        return unexpectedErrors.get();
     }
 
     /** Returns whether all shards are loaded. Becomes false again while a shard is being reloaded. */
     public boolean isLoaded() {
-        for (ShardContext<S> slot : slots) {
+        for (ShardContext<S> slot : slots.values()) {
             if (!slot.unavailableError().isNone()) {
                 return false;
             }
@@ -126,9 +144,13 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
             Consumer<? super R> first) {
         PendingRequest<R> pendingRequest = new PendingRequest<>(sizeBytes, failure);
         CompletionStage<R> future = pendingRequest.response().whenComplete((response, never) -> first.accept(response));
-        ShardContext<S> slot = slots[partition];
+        ShardContext<S> slot = slots.get(partition);
+        if (slot == null) {
+            pendingRequest.fail(ErrorCode.NOT_COORDINATOR);
+            return future;
+        }
         ErrorCode refusal = isClosed ? ErrorCode.COORDINATOR_NOT_AVAILABLE : slot.unavailableError();
-        if (refusal.isNone() && pendingBytes.addAndGet(sizeBytes) > config.maxPendingBytes()) {
+        if (refusal.isNone() && sizeBytes > 0 && pendingBytes.addAndGet(sizeBytes) > config.maxPendingBytes()) {
             pendingBytes.addAndGet(-sizeBytes);
             refusal = ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }
@@ -144,12 +166,30 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     }
 
     /**
+     * Passes a request to each shard of this broker.
+     *
+     * @param failure creates the response for an error. It is called with NONE for a shard that resigns meanwhile
+     */
+    public <R> List<CompletionStage<R>> submitToAll(
+            int sizeBytes, Operation<S, R> operation, Function<ErrorCode, R> failure) {
+        List<CompletionStage<R>> responses = new ArrayList<>();
+        for (int partition : slots.keySet()) {
+            responses.add(submit(
+                    partition,
+                    sizeBytes,
+                    operation,
+                    error -> failure.apply(slots.containsKey(partition) ? error : ErrorCode.NONE)));
+        }
+        return responses;
+    }
+
+    /**
      * Runs one step: handles queued requests, append outcomes and expired timers, and appends the decided records.
      * Returns the number of things done; 0 means that there was nothing to do.
      */
     public int doWork(ClockReading now) {
         int work = takeEvents(now);
-        for (ShardContext<S> slot : slots) {
+        for (ShardContext<S> slot : slots.values()) {
             work += slot.doWork(now);
         }
         return work;
@@ -174,7 +214,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
      */
     public long nextDeadlineMs() {
         long next = Long.MAX_VALUE;
-        for (ShardContext<S> slot : slots) {
+        for (ShardContext<S> slot : slots.values()) {
             next = Math.min(next, slot.nextDeadlineMs());
         }
         return next;
@@ -200,9 +240,11 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
      */
     public void close() {
         isClosed = true;
-        for (ShardContext<S> slot : slots) {
+        for (ShardContext<S> slot : slots.values()) {
             slot.close();
         }
+        // Closes the shards that have resigned, before other threads may take events.
+        failQueuedRequests();
         isDrained = true;
         failQueuedRequests();
     }

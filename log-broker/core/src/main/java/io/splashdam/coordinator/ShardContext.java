@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds one partition of the runtime: the shard while it is loaded, the records collected for the next batch, and the
- * responses that wait for a commit.
+ * Holds one partition of the runtime for one leader epoch: the shard while it is loaded, the records collected for the
+ * next batch, and the responses that wait for a commit.
  *
  * <pre>
  *            load                 append failed
@@ -29,18 +30,23 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Owned by the thread that calls {@link CoordinatorRuntime#doWork}. Other threads may only call {@link
- * #unavailableError} and {@link #unexpectedErrors}.
+ * #unavailableError} and {@link #markResigned}.
  */
 final class ShardContext<S extends CoordinatorShard> {
     private static final Logger LOG = LoggerFactory.getLogger(ShardContext.class);
 
+    /** How often a shard that waits for its followers checks whether it can be loaded. */
+    private static final long LOAD_CHECK_INTERVAL_MS = 10;
+
     private final int partition;
+    private final int leaderEpoch;
     private final CoordinatorRuntimeConfig config;
     private final Supplier<S> newShard;
     private final ShardLog log;
     private final Consumer<CoordinatorRuntime.Event> events;
     private final AtomicLong pendingBytes;
-    private final Consumer<Effect> effects;
+    private final AtomicLong unexpectedErrors;
+    private final BiConsumer<Effect, ShardTerm> effects;
 
     /** All requests that have no response yet, including those that the shard keeps waiting. */
     private final Set<PendingRequest<?>> openRequests = new LinkedHashSet<>();
@@ -68,12 +74,10 @@ final class ShardContext<S extends CoordinatorShard> {
 
     /** The number of appends whose outcome is not known yet. */
     private int appendsInProgress;
-    /**
-     * Incremented each time the shard is unloaded, so that outcomes for an earlier instance are recognized and ignored.
-     */
-    private int incarnation;
+    /** Replaced each time the shard is unloaded, so that outcomes for an earlier instance are ignored. */
+    private ShardTerm term;
 
-    private volatile long unexpectedErrors;
+    private volatile boolean isResigned;
     private volatile ErrorCode unavailableError = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
 
     /** A response or an effect, and the number of the batch that must be committed before it. */
@@ -82,38 +86,43 @@ final class ShardContext<S extends CoordinatorShard> {
             @Nullable Completion<?> completion,
             @Nullable Effect effect) {}
 
-    ShardContext(
-            int partition,
+    /** What all shards of a runtime have in common. */
+    record Shared<S>(
             CoordinatorRuntimeConfig config,
             Supplier<S> newShard,
-            ShardLog log,
             Consumer<CoordinatorRuntime.Event> events,
+            BiConsumer<Effect, ShardTerm> effects,
             AtomicLong pendingBytes,
-            Consumer<Effect> effects) {
+            AtomicLong unexpectedErrors) {}
+
+    ShardContext(int partition, int leaderEpoch, ShardLog log, Shared<S> shared) {
         this.partition = partition;
-        this.config = config;
-        this.newShard = newShard;
+        this.leaderEpoch = leaderEpoch;
         this.log = log;
-        this.events = events;
-        this.pendingBytes = pendingBytes;
-        this.effects = effects;
+        this.term = new ShardTerm(leaderEpoch);
+        this.config = shared.config();
+        this.newShard = shared.newShard();
+        this.events = shared.events();
+        this.effects = shared.effects();
+        this.pendingBytes = shared.pendingBytes();
+        this.unexpectedErrors = shared.unexpectedErrors();
     }
 
     /** Returns the error for new requests, or NONE while requests are accepted. Can be called by any thread. */
     ErrorCode unavailableError() {
-        return unavailableError;
+        return isResigned ? ErrorCode.NOT_COORDINATOR : unavailableError;
     }
 
-    /** Returns how often the shard threw an exception. Can be called by any thread. */
-    long unexpectedErrors() {
-        return unexpectedErrors;
+    /** Rejects the requests that are still queued. Can be called by any thread; {@link #close} must follow. */
+    void markResigned() {
+        isResigned = true;
     }
 
     <R> void decide(Operation<S, R> operation, PendingRequest<R> pendingRequest, ClockReading now) {
         S active = coordinatorShard;
-        if (active == null) {
+        if (active == null || isResigned) {
             pendingBytes.addAndGet(-pendingRequest.sizeBytes());
-            pendingRequest.fail(unavailableError);
+            pendingRequest.fail(unavailableError());
             return;
         }
         openRequests.add(pendingRequest);
@@ -130,7 +139,7 @@ final class ShardContext<S extends CoordinatorShard> {
                 "Unexpected error in the coordinator for partition {}. Its state is reloaded from the log.",
                 partition,
                 cause);
-        unexpectedErrors = unexpectedErrors + 1;
+        unexpectedErrors.incrementAndGet();
         unload(ErrorCode.UNKNOWN_SERVER_ERROR, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
         loadAtMs = now.nowMs() + config.reloadBackoffMs();
     }
@@ -289,10 +298,10 @@ final class ShardContext<S extends CoordinatorShard> {
     private void append(
             List<CoordinatorRecord> batch, @Nullable TransactionWrite transaction, OutcomeListener listener) {
         long number = ++appended;
-        int since = incarnation;
+        ShardTerm since = term;
         appendsInProgress++;
         Consumer<AppendOutcome> whenKnown = outcome -> events.accept(now -> {
-            if (since == incarnation) {
+            if (since.isActive()) {
                 listener.onOutcome(number, new Outcome(outcome, now));
             }
             onOutcome(since, number, outcome, now);
@@ -305,17 +314,20 @@ final class ShardContext<S extends CoordinatorShard> {
         }
     }
 
-    private void onOutcome(int since, long number, AppendOutcome outcome, ClockReading now) {
+    private void onOutcome(ShardTerm since, long number, AppendOutcome outcome, ClockReading now) {
         appendsInProgress--;
-        if (since != incarnation) {
+        if (!since.isActive()) {
             return;
         }
         if (outcome instanceof AppendOutcome.Failed failed) {
-            LOG.warn(
-                    "Could not write to partition {} of the coordinator's topic ({}). Reloading its state from the"
-                            + " log.",
-                    partition,
-                    failed.error());
+            // A change of the leader is no fault. The shard resigns next.
+            if (failed.error() != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+                LOG.warn(
+                        "Could not write to partition {} of the coordinator's topic ({}). Reloading its state from the"
+                                + " log.",
+                        partition,
+                        failed.error());
+            }
             unload(retriable(failed.error()), ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
             loadAtMs = now.nowMs() + config.reloadBackoffMs();
             return;
@@ -340,7 +352,7 @@ final class ShardContext<S extends CoordinatorShard> {
                 deliver(completion);
             }
             if (effect != null) {
-                effects.accept(effect);
+                effects.accept(effect, term);
             }
             released++;
         }
@@ -361,17 +373,25 @@ final class ShardContext<S extends CoordinatorShard> {
         if (appendsInProgress > 0 || loadAtMs > now.nowMs()) {
             return 0;
         }
+        if (!log.isLoadable()) {
+            loadAtMs = now.nowMs() + LOAD_CHECK_INTERVAL_MS;
+            return 0;
+        }
         S loading = newShard.get();
         Decision first;
         try {
             log.load(partition, new Loading(loading, now));
+            // Requests are queued from here on, so the shard misses no change of the metadata that it reads next.
+            unavailableError = ErrorCode.NONE;
             first = loading.onLoaded(now);
         } catch (IOException | RuntimeException e) {
-            LOG.error(
-                    "Could not read partition {} of the coordinator's topic. Trying again in {} ms.",
-                    partition,
-                    config.reloadBackoffMs(),
-                    e);
+            if (log.isLoadable()) {
+                LOG.error(
+                        "Could not read partition {} of the coordinator's topic. Trying again in {} ms.",
+                        partition,
+                        config.reloadBackoffMs(),
+                        e);
+            }
             loading.onUnloaded();
             unavailableError = ErrorCode.COORDINATOR_NOT_AVAILABLE;
             loadAtMs = now.nowMs() + config.reloadBackoffMs();
@@ -379,7 +399,6 @@ final class ShardContext<S extends CoordinatorShard> {
         }
         coordinatorShard = loading;
         committed = appended;
-        unavailableError = ErrorCode.NONE;
         apply(loading, first, now);
         return 1;
     }
@@ -403,7 +422,8 @@ final class ShardContext<S extends CoordinatorShard> {
 
     private void unload(ErrorCode error, ErrorCode laterError) {
         unavailableError = laterError;
-        incarnation++;
+        term.end();
+        term = new ShardTerm(leaderEpoch);
         S dropped = coordinatorShard;
         coordinatorShard = null;
         if (dropped != null) {

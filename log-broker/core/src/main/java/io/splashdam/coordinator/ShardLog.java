@@ -22,6 +22,14 @@ public interface ShardLog {
             Consumer<AppendOutcome> whenKnown);
 
     /**
+     * Returns whether {@link #load} would read every record that is committed or may still be committed. That is not so
+     * while the end of a replicated log waits for its followers.
+     */
+    default boolean isLoadable() {
+        return true;
+    }
+
+    /**
      * Reads the whole partition and passes its records to {@code into}, in order. Blocks until the end is reached. Must
      * not be called while an append to the partition is in progress.
      */

@@ -187,6 +187,17 @@ public final class ProducerStates {
         return entry != null && entry.hasTransaction();
     }
 
+    /** Returns whether the producer has a batch or a marker in this partition, and has not expired. */
+    public boolean contains(long producerId) {
+        return producers.get(producerId) != null;
+    }
+
+    /** Returns the coordinator epoch of the producer's last marker, or -1 if it has none. */
+    public int coordinatorEpoch(long producerId) {
+        ProducerEntry entry = producers.get(producerId);
+        return entry == null ? ProducerEntry.NO_COORDINATOR_EPOCH : entry.coordinatorEpoch;
+    }
+
     /** Returns the records that the log cleaner must keep, by producer id. */
     public Map<Long, LastRecord> lastRecords() {
         Map<Long, LastRecord> last = new HashMap<>();

@@ -8,6 +8,11 @@ import io.splashdam.cluster.ErrorCode;
  * from then on.
  */
 public interface AppendCallback {
+    /** Called on the append thread directly before the append. Any result but NONE rejects it with that error. */
+    default ErrorCode checkPrecondition() {
+        return ErrorCode.NONE;
+    }
+
     /**
      * Called when the batches are as durable as their topic requires, on all replicas that the rule requires.
      *

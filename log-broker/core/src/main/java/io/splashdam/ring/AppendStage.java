@@ -85,6 +85,12 @@ final class AppendStage {
             request.fail(ErrorCode.KAFKA_STORAGE_ERROR, NO_JOURNAL_SPACE);
             return;
         }
+        // The log of a closed partition belongs to another thread, so the caller must not inspect it.
+        ErrorCode unmet = partition.isClosed() ? ErrorCode.NONE : request.checkPrecondition();
+        if (!unmet.isNone()) {
+            request.fail(unmet, "The batch conflicts with another request that was in progress. Send it again.");
+            return;
+        }
         Admission admission = admit(partition, batches, rule);
         request.setResult(admission.baseOffset(), admission.logAppendTimeMs());
         if (rule.requiresAllReplicas()) {

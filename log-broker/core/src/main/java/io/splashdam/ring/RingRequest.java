@@ -81,6 +81,10 @@ abstract class RingRequest {
             logAppendTimeMs = newLogAppendTimeMs;
         }
 
+        ErrorCode checkPrecondition() {
+            return reply.checkPrecondition();
+        }
+
         /** Delays the response after the flush until the high watermark has reached {@code offset}, if there is a leadership. */
         void requireCommit(@Nullable Leadership leader, long offset) {
             leadership = leader;

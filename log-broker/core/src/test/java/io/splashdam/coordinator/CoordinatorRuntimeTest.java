@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorRuntimeTest {
     private static final CoordinatorRuntimeConfig LIMITS = new CoordinatorRuntimeConfig(10_000, 1_024, 100);
 
     private final MemoryShardLog log = new MemoryShardLog(2);
-    private final CoordinatorRuntime<Notes> runtime = new CoordinatorRuntime<>(LIMITS, 2, Notes::new, log);
+    private final CoordinatorRuntime<Notes> runtime = new CoordinatorRuntime<>(LIMITS, Notes::new);
     private long nowMs;
 
     /** A shard that stores strings and can let one request wait. */
@@ -68,6 +69,12 @@ class CoordinatorRuntimeTest {
         static CoordinatorRecord record(String note) {
             return new CoordinatorRecord(note.getBytes(StandardCharsets.UTF_8), new byte[10]);
         }
+    }
+
+    @BeforeEach
+    void elect() {
+        runtime.elect(0, 0, log);
+        runtime.elect(1, 0, log);
     }
 
     private void step() {

@@ -8,6 +8,7 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.GroupListener;
+import io.splashdam.coordinator.ShardPartitioner;
 import io.splashdam.coordinator.group.GroupCoordinator;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -509,22 +511,20 @@ final class WholeTransactionSimulation {
         DefectiveRing seenRing = new DefectiveRing(ring, defect);
         BrokerConfig settings = BrokerConfig.defaults();
         GroupCoordinator groups = new GroupCoordinator(
-                settings.group(),
-                2,
-                1_000_000,
-                ShardLogs.of(i -> partition(ClusterImage.OFFSETS_TOPIC, i), seenRing, clock()),
-                random,
-                GroupListener.NONE,
-                () -> image);
+                settings.group(), ShardPartitioner.ofSingleNode(2), 1_000_000, random, GroupListener.NONE, () -> image);
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
-                2,
+                ShardPartitioner.ofSingleNode(2),
                 1_000_000,
-                ShardLogs.of(i -> partition(ClusterImage.TRANSACTIONS_TOPIC, i), seenRing, clock()),
-                markers -> CompletableFuture.completedFuture(true),
+                (markers, term) -> CompletableFuture.completedFuture(Set.of()),
                 () -> CompletableFuture.completedFuture(nextProducerId++),
                 () -> true,
                 TransactionListener.NONE);
+        for (int shard = 0; shard < 2; shard++) {
+            groups.elect(shard, starts, ShardLogs.of(i -> partition(ClusterImage.OFFSETS_TOPIC, i), seenRing, clock()));
+            transactions.elect(
+                    shard, starts, ShardLogs.of(i -> partition(ClusterImage.TRANSACTIONS_TOPIC, i), seenRing, clock()));
+        }
         Partitions served = partitions;
         TransactionalProducers producers = new TransactionalProducers(
                 () -> image, served, seenRing, transactions, groups, settings.transaction(), clock());

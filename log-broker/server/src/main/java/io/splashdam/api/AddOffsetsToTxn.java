@@ -3,6 +3,7 @@ package io.splashdam.api;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.coordinator.ShardPartitioner;
 import io.splashdam.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnResponseData;
@@ -39,6 +40,10 @@ final class AddOffsetsToTxn implements RequestHandler<AddOffsetsToTxnRequestData
     private CompletionStage<ErrorCode> add(AddOffsetsToTxnRequestData request) {
         TopicPartition offsets =
                 new TopicPartition(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(request.groupId()));
+        if (offsets.partition() == ShardPartitioner.NO_PARTITION) {
+            // Another broker has created the topic, and the metadata of this one does not have it yet.
+            return Futures.completed(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        }
         AddPartitionsRequest add = new AddPartitionsRequest(
                 request.transactionalId(), request.producerId(), request.producerEpoch(), Set.of(offsets), false);
         return context.transactions().add(add).thenApply(result -> result.of(offsets));

@@ -14,6 +14,7 @@ import io.splashdam.controller.Controller;
 import io.splashdam.controller.GroupConfigChanges;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.group.GroupCoordinator;
+import io.splashdam.coordinator.routing.TransactionVerifier;
 import io.splashdam.coordinator.transaction.MarkerWriter;
 import io.splashdam.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.log.directory.LogDirectory;
@@ -48,6 +49,7 @@ public record ApiContext(
         GroupCoordinator groups,
         TransactionCoordinator transactions,
         MarkerWriter markers,
+        TransactionVerifier verifier,
         LogDirectory directory,
         BrokerConfigChanges brokers,
         GroupConfigChanges groupSettings,

@@ -1,19 +1,25 @@
 package io.splashdam.api;
 
+import io.splashdam.cluster.BrokerImage;
+import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
+import io.splashdam.cluster.TopicImage;
 import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.controller.Topics;
+import io.splashdam.coordinator.ShardPartitioner;
 import io.splashdam.shaded.kafka.common.message.FindCoordinatorRequestData;
 import io.splashdam.shaded.kafka.common.message.FindCoordinatorResponseData;
 import io.splashdam.shaded.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * FindCoordinator (key 10), versions 0 to 6: returns the coordinator of a group or a transactional id. With one node,
- * it is always this node.
+ * FindCoordinator (key 10), versions 0 to 6: returns the coordinator of a group or a transactional id. It is the leader
+ * of the key's partition of the internal topic.
  *
  * <p>Version 0 supports only groups. Version 1 adds key types. Version 3 is flexible. Version 4 supports several keys
  * in one request (KIP-699). Version 5 adds TRANSACTION_ABORTABLE, and version 6 share groups.
@@ -49,20 +55,35 @@ final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData
     }
 
     private FindCoordinatorResponseData found(FindCoordinatorRequestData request, boolean isBatch) {
-        Node node = context.node().get();
-        FindCoordinatorResponseData response = new FindCoordinatorResponseData();
-        if (!isBatch) {
-            return response.setNodeId(node.id()).setHost(node.host()).setPort(node.port());
-        }
-        for (String key : request.coordinatorKeys()) {
-            response.coordinators()
-                    .add(new Coordinator()
-                            .setKey(key)
+        return response(request, isBatch, key -> {
+            Node node = request.keyType() == GROUP
+                    ? leaderOf(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(key))
+                    : leaderOf(
+                            ClusterImage.TRANSACTIONS_TOPIC,
+                            context.transactions().partitionFor(key));
+            return node == null
+                    ? failed(
+                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                            "The coordinator's partition has no leader with the listener " + context.listener() + ".")
+                    : new Coordinator()
                             .setNodeId(node.id())
                             .setHost(node.host())
-                            .setPort(node.port()));
+                            .setPort(node.port());
+        });
+    }
+
+    /** Returns the leader's address for the listener of the request, or null if there is none. */
+    private @Nullable Node leaderOf(String internalTopic, int partition) {
+        ClusterImage image = context.image().get();
+        if (!image.isCluster()) {
+            return context.node().get();
         }
-        return response;
+        TopicImage topic = image.topic(internalTopic);
+        if (topic == null || partition == ShardPartitioner.NO_PARTITION) {
+            return null;
+        }
+        BrokerImage leader = image.broker(image.partition(topic, partition).leader());
+        return leader == null || leader.isFenced() ? null : leader.listeners().get(context.listener());
     }
 
     private static FindCoordinatorResponseData unavailable(
@@ -76,24 +97,31 @@ final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData
 
     private static FindCoordinatorResponseData refused(
             FindCoordinatorRequestData request, boolean isBatch, ErrorCode error, String message) {
+        return response(request, isBatch, key -> failed(error, message));
+    }
+
+    private static Coordinator failed(ErrorCode error, String message) {
+        return new Coordinator()
+                .setNodeId(-1)
+                .setHost("")
+                .setPort(-1)
+                .setErrorCode(error.code())
+                .setErrorMessage(message);
+    }
+
+    private static FindCoordinatorResponseData response(
+            FindCoordinatorRequestData request, boolean isBatch, Function<String, Coordinator> find) {
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();
-        if (!isBatch) {
-            return response.setErrorCode(error.code())
-                    .setErrorMessage(message)
-                    .setNodeId(-1)
-                    .setHost("")
-                    .setPort(-1);
+        if (isBatch) {
+            request.coordinatorKeys()
+                    .forEach(key -> response.coordinators().add(find.apply(key).setKey(key)));
+            return response;
         }
-        for (String key : request.coordinatorKeys()) {
-            response.coordinators()
-                    .add(new Coordinator()
-                            .setKey(key)
-                            .setNodeId(-1)
-                            .setHost("")
-                            .setPort(-1)
-                            .setErrorCode(error.code())
-                            .setErrorMessage(message));
-        }
-        return response;
+        Coordinator only = find.apply(request.key());
+        return response.setErrorCode(only.errorCode())
+                .setErrorMessage(only.errorMessage())
+                .setNodeId(only.nodeId())
+                .setHost(only.host())
+                .setPort(only.port());
     }
 }

@@ -93,7 +93,7 @@ final class Produce {
             ProduceRequest request, @Nullable PartitionBatches[] rows, ProduceResponse response) {
         String id = request.transactionalId();
         ProducedTransaction transaction =
-                id == null ? null : ProducedTransaction.of(context.transactions(), id, request.version(), rows);
+                id == null ? null : ProducedTransaction.of(context.verifier(), id, request.version(), rows);
         if (transaction != null) {
             for (int row = 0; row < rows.length; row++) {
                 PartitionBatches append = rows[row];

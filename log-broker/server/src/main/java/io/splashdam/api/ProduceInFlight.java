@@ -1,7 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.coordinator.transaction.AddPartitionsResponse;
+import io.splashdam.coordinator.routing.Verification;
 import io.splashdam.net.Connection;
 import io.splashdam.net.Frame;
 import io.splashdam.net.PendingResponse;
@@ -12,6 +12,7 @@ import io.splashdam.ring.PartitionBatches;
 import io.splashdam.ring.Ring;
 import io.splashdam.wire.DecodedRequest;
 import io.splashdam.wire.ProduceResponse;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,11 +28,10 @@ import org.slf4j.LoggerFactory;
  *     └── space ◄─┘
  * </pre>
  *
- * <p>The first batches of a transaction in a partition need the consent of the transaction coordinator. They are passed
- * to the ring on the coordinator's thread, so that they precede all markers of the transaction ({@link
- * ProducedTransaction}). The connection pauses in the meantime.
+ * <p>The first batches of a transaction in a partition need the consent of the transaction coordinator. The connection
+ * pauses in the meantime. They are rejected if a marker overtakes them ({@link ProducedTransaction}).
  *
- * <p>Rows are offered by the connection's event loop, or by the coordinator's thread or the append thread while the
+ * <p>Rows are offered by the connection's event loop, or by the thread of that consent or the append thread while the
  * connection pauses. Replies arrive on the ring's threads, one for each row. The atomic counter {@code missing} makes
  * all rows visible to the thread that completes the last one.
  */
@@ -60,7 +60,7 @@ final class ProduceInFlight {
     private final AtomicInteger unwritten;
 
     private final @Nullable ProducedTransaction transaction;
-    private boolean isVerified;
+    private @Nullable Verification verification;
     private int nextRow;
     private boolean isPausing;
 
@@ -103,17 +103,17 @@ final class ProduceInFlight {
 
     private void verify(ProducedTransaction of) {
         pause();
-        of.verify(rows, verification -> {
-            refuseByCoordinator(of, verification);
-            isVerified = true;
+        of.verify(rows, result -> {
+            refuseByCoordinator(of, result);
+            verification = result;
             submit();
         });
     }
 
-    private void refuseByCoordinator(ProducedTransaction of, AddPartitionsResponse verification) {
+    private void refuseByCoordinator(ProducedTransaction of, Verification result) {
         for (int row = 0; row < rows.length; row++) {
             PartitionBatches append = rows[row];
-            ErrorCode error = append == null ? ErrorCode.NONE : of.errorOf(verification, append);
+            ErrorCode error = append == null ? ErrorCode.NONE : of.errorOf(result, append);
             if (!error.isNone()) {
                 response.fail(row, error, null);
                 rows[row] = null;
@@ -157,7 +157,8 @@ final class ProduceInFlight {
             return true;
         }
         AppendRule requested = AppendRule.ofAcks(decoded.request().acks() == ALL);
-        AppendRule rule = isVerified && transaction != null ? transaction.verified(append, requested) : requested;
+        AppendRule rule =
+                verification != null && transaction != null ? transaction.verified(append, requested) : requested;
         return ring.tryAppend(append.partition(), append.batches(), rule, new Row(append.partition(), row));
     }
 
@@ -225,6 +226,13 @@ final class ProduceInFlight {
         Row(Partition partition, int row) {
             this.partition = partition;
             this.row = row;
+        }
+
+        @Override
+        public ErrorCode checkPrecondition() {
+            return verification == null || transaction == null
+                    ? ErrorCode.NONE
+                    : transaction.checkAppend(verification, Objects.requireNonNull(rows[row]));
         }
 
         @Override

@@ -1,16 +1,15 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.coordinator.transaction.AddPartitionsRequest;
-import io.splashdam.coordinator.transaction.AddPartitionsResponse;
-import io.splashdam.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.coordinator.routing.TransactionVerifier;
+import io.splashdam.coordinator.routing.TransactionalWriter;
+import io.splashdam.coordinator.routing.Verification;
 import io.splashdam.partition.AppendRule;
 import io.splashdam.partition.Partition;
 import io.splashdam.record.BatchView;
 import io.splashdam.ring.PartitionBatches;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +22,15 @@ final class ProducedTransaction {
     private static final int FIRST_THAT_ADDS = 12;
     private static final int FIRST_WITH_ABORTABLE = 11;
 
-    private final TransactionCoordinator coordinator;
+    private final TransactionVerifier verifier;
     private final String transactionalId;
     private final short version;
     private final long producerId;
     private final short epoch;
 
     private ProducedTransaction(
-            TransactionCoordinator coordinator, String transactionalId, short version, long producerId, short epoch) {
-        this.coordinator = coordinator;
+            TransactionVerifier verifier, String transactionalId, short version, long producerId, short epoch) {
+        this.verifier = verifier;
         this.transactionalId = transactionalId;
         this.version = version;
         this.producerId = producerId;
@@ -40,15 +39,12 @@ final class ProducedTransaction {
 
     /** Returns the transaction, or null if no row has a transactional batch. */
     static @Nullable ProducedTransaction of(
-            TransactionCoordinator coordinator,
-            String transactionalId,
-            short version,
-            @Nullable PartitionBatches[] rows) {
+            TransactionVerifier verifier, String transactionalId, short version, @Nullable PartitionBatches[] rows) {
         for (PartitionBatches row : rows) {
             if (row != null && headerOf(row).isTransactional()) {
                 BatchView first = headerOf(row);
                 return new ProducedTransaction(
-                        coordinator, transactionalId, version, first.producerId(), first.producerEpoch());
+                        verifier, transactionalId, version, first.producerId(), first.producerEpoch());
             }
         }
         return null;
@@ -89,27 +85,19 @@ final class ProducedTransaction {
     /**
      * Asks the coordinator to verify or to add the partitions of the transaction.
      *
-     * @param then receives the result, see {@link TransactionCoordinator#add(AddPartitionsRequest, Consumer)}
+     * @param then receives the result, see {@link TransactionVerifier#verify}
      */
-    void verify(@Nullable PartitionBatches[] rows, Consumer<AddPartitionsResponse> then) {
-        Set<TopicPartition> partitions = new HashSet<>();
-        for (PartitionBatches append : rows) {
-            if (append != null && headerOf(append).isTransactional()) {
-                partitions.add(nameOf(append.partition()));
+    void verify(@Nullable PartitionBatches[] rows, Consumer<Verification> then) {
+        Map<Partition, Integer> firstSequences = new HashMap<>();
+        for (PartitionBatches row : rows) {
+            if (row != null && headerOf(row).isTransactional()) {
+                firstSequences.merge(row.partition(), headerOf(row).baseSequence(), Math::min);
             }
         }
-        boolean isAdding = version >= FIRST_THAT_ADDS;
-        AddPartitionsRequest request =
-                new AddPartitionsRequest(transactionalId, producerId, epoch, partitions, isAdding);
-        if (isAdding) {
-            coordinator.add(request, then);
-        } else {
-            coordinator.verify(request, then);
-        }
-    }
-
-    private static TopicPartition nameOf(Partition partition) {
-        return new TopicPartition(partition.topic(), partition.number());
+        verifier.verify(
+                new TransactionalWriter(transactionalId, producerId, epoch, version >= FIRST_THAT_ADDS),
+                firstSequences,
+                then);
     }
 
     /**
@@ -124,15 +112,23 @@ final class ProducedTransaction {
         return version >= FIRST_THAT_ADDS ? AppendRule.VERIFIED_V2 : AppendRule.VERIFIED;
     }
 
-    /**
-     * Returns the coordinator's error for a row, converted to an error code that clients of this version expect in a
-     * Produce response.
-     */
-    ErrorCode errorOf(AddPartitionsResponse verification, PartitionBatches row) {
-        if (!headerOf(row).isTransactional()) {
-            return ErrorCode.NONE;
-        }
-        ErrorCode error = verification.of(nameOf(row.partition()));
+    /** Returns the coordinator's error for a row. */
+    ErrorCode errorOf(Verification verification, PartitionBatches row) {
+        return headerOf(row).isTransactional()
+                ? errorForVersion(verification.errorOf(row.partition()))
+                : ErrorCode.NONE;
+    }
+
+    /** Returns NONE if the verification still holds for a row. Called on the append thread. */
+    ErrorCode checkAppend(Verification verification, PartitionBatches row) {
+        BatchView header = headerOf(row);
+        return header.isTransactional()
+                ? errorForVersion(verification.checkAppend(row.partition(), header.baseSequence()))
+                : ErrorCode.NONE;
+    }
+
+    /** Replaces error codes that clients of this version do not expect in a Produce response. */
+    private ErrorCode errorForVersion(ErrorCode error) {
         return switch (error) {
             case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
             case CONCURRENT_TRANSACTIONS -> version >= FIRST_THAT_ADDS ? error : ErrorCode.NOT_ENOUGH_REPLICAS;

@@ -1,14 +1,11 @@
 package io.splashdam.api;
 
-import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.coordinator.group.offset.CommitRequest;
 import io.splashdam.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.coordinator.group.offset.CommitResponse;
-import io.splashdam.coordinator.transaction.AddPartitionsRequest;
-import io.splashdam.coordinator.transaction.AddPartitionsResponse;
+import io.splashdam.coordinator.routing.TransactionalWriter;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
@@ -18,10 +15,7 @@ import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitResponseData.TxnO
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /**
  * TxnOffsetCommit (key 28), versions 0 to 6: commits offsets of a group as part of a producer's transaction.
@@ -105,41 +99,8 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
                 partition.committedMetadata());
     }
 
-    /**
-     * Commits the offsets. The group coordinator is called from the callback of the transaction coordinator, so that
-     * the offsets are written before any marker of the transaction.
-     */
     private CompletionStage<TxnOffsetCommitResponseData> commit(
             TxnOffsetCommitRequestData request, Commits commits, short version) {
-        CompletableFuture<TxnOffsetCommitResponseData> response = new CompletableFuture<>();
-        TopicPartition offsets =
-                new TopicPartition(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(request.groupId()));
-        boolean isAdding = version >= FIRST_THAT_ADDS;
-        AddPartitionsRequest add = new AddPartitionsRequest(
-                request.transactionalId(), request.producerId(), request.producerEpoch(), Set.of(offsets), isAdding);
-        Consumer<AddPartitionsResponse> then = verification -> {
-            ErrorCode error = errorForVersion(version, verification.of(offsets));
-            if (error.isNone()) {
-                toGroup(request, commits)
-                        .whenComplete((committed, failure) -> response.complete(
-                                failure == null
-                                        ? response(commits, committed, version)
-                                        : commits.failed(ErrorCode.UNKNOWN_SERVER_ERROR)));
-            } else {
-                response.complete(commits.failed(error));
-            }
-        };
-        CompletionStage<AddPartitionsResponse> verification = isAdding
-                ? context.transactions().add(add, then)
-                : context.transactions().verify(add, then);
-        verification.exceptionally(failure -> {
-            response.completeExceptionally(failure);
-            return AddPartitionsResponse.failed(ErrorCode.UNKNOWN_SERVER_ERROR);
-        });
-        return response;
-    }
-
-    private CompletionStage<CommitResponse> toGroup(TxnOffsetCommitRequestData request, Commits commits) {
         CommitRequest commit = new CommitRequest(
                 request.groupId(),
                 request.generationIdOrMemberEpoch(),
@@ -147,7 +108,11 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
                 request.groupInstanceId(),
                 CommitRequest.BROKER_RETENTION,
                 commits.offsets());
-        return context.groups().commitOffsetsInTransaction(commit, request.producerId(), request.producerEpoch());
+        TransactionalWriter writer = new TransactionalWriter(
+                request.transactionalId(), request.producerId(), request.producerEpoch(), version >= FIRST_THAT_ADDS);
+        return context.verifier()
+                .commitOffsets(writer, commit)
+                .thenApply(committed -> response(commits, committed, version));
     }
 
     private static TxnOffsetCommitResponseData response(Commits commits, CommitResponse committed, short version) {

@@ -14,14 +14,20 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.splashdam.broker.Peers;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ReplicationConfig;
+import io.splashdam.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.follower.LeaderConnection;
 import io.splashdam.net.Buffers;
+import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnResponseData;
+import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersResponseData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,6 +86,24 @@ public final class NetworkPeers implements Peers {
     @Override
     public LeaderConnection connectToLeader(int leaderId, long brokerEpoch) {
         return new FetchConnection(connect(leaderId), nodeId, brokerEpoch, replication);
+    }
+
+    @Override
+    public CompletableFuture<List<Map<TopicPartition, ErrorCode>>> writeTxnMarkers(
+            int brokerId, List<Markers> markers) {
+        return send(brokerId, TransactionMessages.writeMarkers(markers), TransactionMessages.WRITE_MARKERS_VERSION)
+                .thenApply(response -> TransactionMessages.results(markers, (WriteTxnMarkersResponseData) response));
+    }
+
+    @Override
+    public CompletableFuture<List<Map<TopicPartition, ErrorCode>>> addPartitionsToTxn(
+            int brokerId, List<AddPartitionsRequest> transactions) {
+        return send(
+                        brokerId,
+                        TransactionMessages.addPartitions(transactions),
+                        TransactionMessages.ADD_PARTITIONS_VERSION)
+                .thenApply(response ->
+                        TransactionMessages.results(transactions, (AddPartitionsToTxnResponseData) response));
     }
 
     /**

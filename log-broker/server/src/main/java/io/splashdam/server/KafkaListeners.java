@@ -94,6 +94,7 @@ public final class KafkaListeners implements ListenerFactory {
                 broker.groups(),
                 broker.transactions(),
                 broker.markers(),
+                broker.verifier(),
                 broker.directory(),
                 broker.brokers(),
                 broker.groupSettings(),

@@ -122,11 +122,14 @@ public final class GroupMetrics implements GroupListener, MetricSource {
         for (FetchedOffset each : offsets) {
             TopicImage topic = image.get().topic(each.topic());
             Partition partition = topic == null ? null : partitions.of(topic.id(), each.partition());
-            if (partition != null && each.offset() >= 0) {
+            if (topic != null && each.offset() >= 0) {
                 String[] labels = {
                     "consumergroup", group, "topic", each.topic(), "partition", String.valueOf(each.partition())
                 };
-                lag.addDetail(Math.max(0, partition.highWatermark() - each.offset()), labels);
+                // The high watermark is known only if this broker has a replica.
+                if (partition != null) {
+                    lag.addDetail(Math.max(0, partition.highWatermark() - each.offset()), labels);
+                }
                 offset.addDetail(each.offset(), labels);
             }
         }

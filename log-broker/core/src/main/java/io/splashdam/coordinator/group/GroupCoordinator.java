@@ -7,11 +7,13 @@ import io.splashdam.config.GroupConfig;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.CoordinatorRuntime;
 import io.splashdam.coordinator.CoordinatorRuntimeConfig;
+import io.splashdam.coordinator.Decision;
 import io.splashdam.coordinator.GroupListener;
 import io.splashdam.coordinator.GroupMemory;
 import io.splashdam.coordinator.RecordString;
 import io.splashdam.coordinator.RequestSize;
 import io.splashdam.coordinator.ShardLog;
+import io.splashdam.coordinator.ShardPartitioner;
 import io.splashdam.coordinator.ShardThread;
 import io.splashdam.coordinator.TransactionWrite;
 import io.splashdam.coordinator.group.classic.HeartbeatRequest;
@@ -39,12 +41,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages consumer groups and their committed offsets, for all partitions of {@code __consumer_offsets}.
+ * Manages consumer groups and their committed offsets, for the partitions of {@code __consumer_offsets} that this
+ * broker leads. Requests for other groups fail with NOT_COORDINATOR.
  *
  * <p>All methods can be called by any thread and never block. The returned stages complete on the coordinator's thread,
  * after everything that the response depends on is committed. A rejected request may complete immediately.
@@ -62,78 +66,56 @@ public final class GroupCoordinator implements AutoCloseable {
     private final CoordinatorRuntime<GroupShard> runtime;
     private final ConsumerGroupConfig config;
     private final GroupMemory memory;
+    private final ShardPartitioner partitioner;
     private @Nullable ShardThread thread;
 
     /**
      * Creates a coordinator. It does nothing until {@link #start} or {@link #doWork} is called.
      *
-     * @param partitions the number of partitions of {@code __consumer_offsets}, which is fixed when the topic is
-     *     created
      * @param maxBatchBytes {@code max.message.bytes} of {@code __consumer_offsets}
      * @param random generates member ids; should be hard to predict
      * @param images returns the current cluster metadata; called by the coordinator's thread
      */
     public GroupCoordinator(
             GroupConfig config,
-            int partitions,
+            ShardPartitioner partitioner,
             int maxBatchBytes,
-            ShardLog log,
             RandomGenerator random,
             GroupListener listener,
             Supplier<ClusterImage> images) {
-        this(
-                config,
-                partitions,
-                maxBatchBytes,
-                log,
-                random,
-                listener,
-                images,
-                new GroupMemory(config.membersMaxBytes()));
-    }
-
-    private GroupCoordinator(
-            GroupConfig config,
-            int partitions,
-            int maxBatchBytes,
-            ShardLog log,
-            RandomGenerator random,
-            GroupListener listener,
-            Supplier<ClusterImage> images,
-            GroupMemory memory) {
-        this(
-                runtime(config, partitions, maxBatchBytes, log, random, listener, images, memory),
-                config.consumer(),
-                memory);
+        CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
+                config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
+        this.config = config.consumer();
+        this.partitioner = partitioner;
+        this.memory = new GroupMemory(config.membersMaxBytes());
+        this.runtime = new CoordinatorRuntime<>(
+                limits,
+                () -> new GroupShard(config, limits.maxDecisionBytes(), random, listener, images, memory.forShard()));
     }
 
     /** Creates a coordinator for tests that inspect the shards. */
-    GroupCoordinator(CoordinatorRuntime<GroupShard> runtime, ConsumerGroupConfig config, GroupMemory memory) {
+    GroupCoordinator(
+            CoordinatorRuntime<GroupShard> runtime,
+            ShardPartitioner partitioner,
+            ConsumerGroupConfig config,
+            GroupMemory memory) {
         this.memory = memory;
         this.runtime = runtime;
+        this.partitioner = partitioner;
         this.config = config;
     }
 
-    private static CoordinatorRuntime<GroupShard> runtime(
-            GroupConfig config,
-            int partitions,
-            int maxBatchBytes,
-            ShardLog log,
-            RandomGenerator random,
-            GroupListener listener,
-            Supplier<ClusterImage> images,
-            GroupMemory memory) {
-        CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
-                config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
-        int maxDecisionBytes = limits.maxDecisionBytes();
-        return new CoordinatorRuntime<>(
-                limits,
-                partitions,
-                () -> new GroupShard(config, maxDecisionBytes, random, listener, images, memory.forShard()),
-                log);
+    // ---- lifecycle
+
+    /** Makes this broker the coordinator for a partition. See {@link CoordinatorRuntime#elect}. */
+    public void elect(int partition, int leaderEpoch, ShardLog log) {
+        runtime.elect(partition, leaderEpoch, log);
     }
 
-    // ---- lifecycle
+    /** Gives up a partition. See {@link CoordinatorRuntime#resign}. */
+    public void resign(int partition) {
+        runtime.resign(partition);
+    }
 
     /** Starts the thread that loads the groups from the log and handles requests. */
     public void start(Supplier<ClockReading> clock) {
@@ -197,9 +179,9 @@ public final class GroupCoordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the partition of {@code __consumer_offsets} that stores a group. Uses the same hash as Kafka. */
+    /** Returns the partition of {@code __consumer_offsets} that stores a group. See {@link ShardPartitioner}. */
     public int partitionFor(String groupId) {
-        return (groupId.hashCode() & Integer.MAX_VALUE) % runtime.partitions();
+        return partitioner.partitionFor(groupId);
     }
 
     // ---- members
@@ -244,7 +226,9 @@ public final class GroupCoordinator implements AutoCloseable {
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
                 (shard, pendingRequest, now) -> shard.sync(request, pendingRequest, now),
-                SyncResponse::failed);
+                // The rebalance is lost with the former state, and clients do not expect the loading error here.
+                error -> SyncResponse.failed(
+                        error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS : error));
     }
 
     /**
@@ -328,11 +312,11 @@ public final class GroupCoordinator implements AutoCloseable {
     /**
      * Handles TxnOffsetCommit: the offsets take effect when the producer's transaction commits.
      *
-     * <p>Must be called in the callback in which the transaction coordinator has accepted the request, so that the
-     * offsets precede the transaction marker.
+     * @param isStillOpen returns whether the transaction, which the caller has verified, has received no marker since.
+     *     It is called in order with {@link #endTransaction}. If it returns false, the error is CONCURRENT_TRANSACTIONS
      */
     public CompletionStage<CommitResponse> commitOffsetsInTransaction(
-            CommitRequest request, long producerId, short epoch) {
+            CommitRequest request, long producerId, short epoch, BooleanSupplier isStillOpen) {
         int count = request.offsets().size();
         if (!RecordString.fits(request.groupId())) {
             return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
@@ -341,7 +325,10 @@ public final class GroupCoordinator implements AutoCloseable {
         return runtime.submit(
                 partitionFor(request.groupId()),
                 request.sizeBytes(),
-                (shard, pendingRequest, now) -> shard.commitInTransaction(request, transaction, pendingRequest, now),
+                (shard, pendingRequest, now) -> isStillOpen.getAsBoolean()
+                        ? shard.commitInTransaction(request, transaction, pendingRequest, now)
+                        : Decision.respond(
+                                pendingRequest, CommitResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS, count)),
                 error -> CommitResponse.failed(error, count));
     }
 
@@ -367,9 +354,6 @@ public final class GroupCoordinator implements AutoCloseable {
 
     /** Ends a transaction that may have pending offsets in this partition. */
     public CompletionStage<ErrorCode> endTransaction(int partition, TransactionWrite.EndMarker endMarker) {
-        if (partition < 0 || partition >= runtime.partitions()) {
-            return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-        }
         return runtime.submit(
                 partition,
                 0,
@@ -401,14 +385,10 @@ public final class GroupCoordinator implements AutoCloseable {
      * Deletes the offsets of a deleted topic in all groups. Completes with NONE after all partitions have been updated.
      */
     public CompletionStage<ErrorCode> onTopicDeleted(String topic) {
-        List<CompletionStage<ErrorCode>> parts = new ArrayList<>();
-        for (int partition = 0; partition < runtime.partitions(); partition++) {
-            parts.add(runtime.submit(
-                    partition,
-                    RequestSize.BASE_BYTES,
-                    (shard, pendingRequest, now) -> shard.topicDeleted(topic, pendingRequest, now),
-                    error -> error));
-        }
+        List<CompletionStage<ErrorCode>> parts = runtime.submitToAll(
+                RequestSize.BASE_BYTES,
+                (shard, pendingRequest, now) -> shard.topicDeleted(topic, pendingRequest, now),
+                error -> error);
         return all(parts)
                 .thenApply(errors -> errors.stream()
                         .filter(error -> !error.isNone())
@@ -457,14 +437,10 @@ public final class GroupCoordinator implements AutoCloseable {
      * @param types {@code classic} or {@code consumer}, in upper or lower case; empty for all
      */
     public CompletionStage<ListGroupsResponse> listGroups(Set<String> states, Set<String> types) {
-        List<CompletionStage<ListGroupsResponse>> parts = new ArrayList<>();
-        for (int partition = 0; partition < runtime.partitions(); partition++) {
-            parts.add(runtime.submit(
-                    partition,
-                    RequestSize.BASE_BYTES,
-                    (shard, pendingRequest, now) -> shard.list(pendingRequest),
-                    error -> new ListGroupsResponse(error, List.of())));
-        }
+        List<CompletionStage<ListGroupsResponse>> parts = runtime.submitToAll(
+                RequestSize.BASE_BYTES,
+                (shard, pendingRequest, now) -> shard.list(pendingRequest),
+                error -> new ListGroupsResponse(error, List.of()));
         Set<String> wantedStates = lowerCase(states);
         Set<String> wantedTypes = lowerCase(types);
         return all(parts).thenApply(responses -> merged(responses, wantedStates, wantedTypes));

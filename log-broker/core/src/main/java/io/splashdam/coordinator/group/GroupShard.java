@@ -35,11 +35,11 @@ import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatResponse;
 import io.splashdam.coordinator.group.offset.CommitRequest;
 import io.splashdam.coordinator.group.offset.CommitResponse;
 import io.splashdam.coordinator.group.offset.DeleteOffsetsResponse;
+import io.splashdam.coordinator.group.offset.DeletedTopics;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.coordinator.group.offset.GroupStore;
-import io.splashdam.coordinator.group.offset.GroupStore.StoredOffset;
 import io.splashdam.coordinator.group.offset.OffsetCommitRecords;
 import io.splashdam.coordinator.group.offset.OffsetCommitter;
 import io.splashdam.coordinator.group.offset.OffsetExpiry;
@@ -50,7 +50,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -67,6 +66,7 @@ public final class GroupShard implements CoordinatorShard {
     private final GroupConfig config;
     private final GroupMemory.ShardMemory memory;
     private final GroupStore store;
+    private final Supplier<ClusterImage> images;
     private final Map<String, ClassicGroup> groups = new HashMap<>();
     private final ClassicRebalance classicRebalance;
     private final ClassicJoin classicJoin;
@@ -97,6 +97,7 @@ public final class GroupShard implements CoordinatorShard {
             GroupMemory.ShardMemory memory) {
         this.config = config;
         this.memory = memory;
+        this.images = images;
         this.store = new GroupStore(memory);
         this.classicRebalance = new ClassicRebalance(config, listener);
         this.classicJoin = new ClassicJoin(config, maxDecisionBytes, classicRebalance, random, memory);
@@ -165,6 +166,9 @@ public final class GroupShard implements CoordinatorShard {
         }
         consumers.onLoaded(now);
         expiry.start(now);
+        if (images.get().isCluster()) {
+            DeletedTopics.deleteMissedOffsets(store, images.get(), decisionBuilder);
+        }
         return decisionBuilder.decision();
     }
 
@@ -312,11 +316,14 @@ public final class GroupShard implements CoordinatorShard {
         return decisionBuilder.recordCount() == 0 ? decisionBuilder.decision() : decisionBuilder.decision(transaction);
     }
 
-    /** Ends a transaction and its pending offsets. Writes nothing if the producer has no pending offsets here. */
+    /**
+     * Ends a transaction and its pending offsets. A single node writes nothing if the producer has none. In a cluster,
+     * only the commit of the marker proves that no newer coordinator has accepted offsets.
+     */
     Decision endTransaction(
             TransactionWrite.EndMarker endMarker, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         short open = store.pendingEpoch(endMarker.producerId());
-        if (open < 0) {
+        if (open < 0 && !images.get().isCluster()) {
             return Decision.respond(pendingRequest, ErrorCode.NONE);
         }
         if (endMarker.epoch() < open || endMarker.isVersion2() && endMarker.epoch() == open) {
@@ -363,15 +370,7 @@ public final class GroupShard implements CoordinatorShard {
     /** Deletes the offsets of a deleted topic in all groups. */
     Decision topicDeleted(String topic, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        for (String groupId : store.groupsWithOffsets()) {
-            SortedMap<Integer, StoredOffset> partitions = store.offsets(groupId).get(topic);
-            if (partitions != null) {
-                partitions
-                        .keySet()
-                        .forEach(partition ->
-                                decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, topic, partition)));
-            }
-        }
+        DeletedTopics.deleteOffsets(topic, store, images.get(), decisionBuilder);
         decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
         return decisionBuilder.decision();
     }

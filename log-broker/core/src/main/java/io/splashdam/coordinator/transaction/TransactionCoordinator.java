@@ -1,30 +1,35 @@
 package io.splashdam.coordinator.transaction;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.config.TransactionConfig;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.CoordinatorRecord;
 import io.splashdam.coordinator.CoordinatorRuntime;
 import io.splashdam.coordinator.CoordinatorRuntimeConfig;
+import io.splashdam.coordinator.Decision;
 import io.splashdam.coordinator.Effect;
 import io.splashdam.coordinator.RecordString;
 import io.splashdam.coordinator.ShardLog;
+import io.splashdam.coordinator.ShardPartitioner;
+import io.splashdam.coordinator.ShardTerm;
 import io.splashdam.coordinator.ShardThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the transaction coordinator, for all partitions of {@code __transaction_state}.
+ * Implements the transaction coordinator, for the partitions of {@code __transaction_state} that this broker leads.
+ * Requests for other transactional ids fail with NOT_COORDINATOR.
  *
  * <p>All methods can be called by any thread and never block. The returned stages complete on the coordinator's thread,
  * after everything that the response depends on is committed. A rejected request may complete immediately. Errors are
@@ -38,11 +43,12 @@ public final class TransactionCoordinator implements AutoCloseable {
 
     private final TransactionConfig config;
     private final CoordinatorRuntime<TransactionShard> runtime;
-    private final Function<WriteMarkers, CompletionStage<Boolean>> markers;
+    private final ShardPartitioner partitioner;
+    private final MarkerSender markers;
     private final Supplier<? extends CompletionStage<Long>> producerIds;
 
     /** The markers that are being written, by transactional id. Later markers of the same id wait for them. */
-    private final Map<String, CompletionStage<Boolean>> markersInProgress = new ConcurrentHashMap<>();
+    private final Map<String, CompletionStage<?>> markersInProgress = new ConcurrentHashMap<>();
 
     /** The embedded producers by transactional id. */
     private final Map<String, EmbeddedProducer> embedded = new ConcurrentHashMap<>();
@@ -52,37 +58,41 @@ public final class TransactionCoordinator implements AutoCloseable {
     /**
      * Creates a coordinator. It does nothing until {@link #start} or {@link #doWork} is called.
      *
-     * @param partitions the number of partitions of {@code __transaction_state}, which is fixed when the topic is
-     *     created
      * @param maxBatchBytes {@code max.message.bytes} of {@code __transaction_state}
-     * @param markers writes the markers of a transaction to all its partitions. Completes with false if at least one
-     *     marker must be written again
      * @param producerIds returns a new producer id with each call
      * @param isVersion2 returns whether {@code transaction.version} is 2; called by the coordinator's thread
      */
     public TransactionCoordinator(
             TransactionConfig config,
-            int partitions,
+            ShardPartitioner partitioner,
             int maxBatchBytes,
-            ShardLog log,
-            Function<WriteMarkers, CompletionStage<Boolean>> markers,
+            MarkerSender markers,
             Supplier<? extends CompletionStage<Long>> producerIds,
             BooleanSupplier isVersion2,
             TransactionListener listener) {
         this.config = config;
+        this.partitioner = partitioner;
         this.markers = markers;
         this.producerIds = producerIds;
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.runtime = new CoordinatorRuntime<>(
                 limits,
-                partitions,
                 () -> new TransactionShard(config, limits.maxDecisionBytes(), isVersion2, listener, embedded),
-                log,
                 this::onEffect);
     }
 
     // ---- lifecycle
+
+    /** Makes this broker the coordinator for a partition. See {@link CoordinatorRuntime#elect}. */
+    public void elect(int partition, int leaderEpoch, ShardLog log) {
+        runtime.elect(partition, leaderEpoch, log);
+    }
+
+    /** Gives up a partition. See {@link CoordinatorRuntime#resign}. */
+    public void resign(int partition) {
+        runtime.resign(partition);
+    }
 
     /** Starts the thread that loads the transactions from the log and handles requests. */
     public void start(Supplier<ClockReading> clock) {
@@ -136,34 +146,41 @@ public final class TransactionCoordinator implements AutoCloseable {
     }
 
     /**
-     * Returns the partition of {@code __transaction_state} that stores a transactional id. Uses the same hash as Kafka.
+     * Returns the partition of {@code __transaction_state} that stores a transactional id. See {@link
+     * ShardPartitioner}.
      */
     public int partitionFor(String transactionalId) {
-        return (transactionalId.hashCode() & Integer.MAX_VALUE) % runtime.partitions();
+        return partitioner.partitionFor(transactionalId);
     }
 
     /** Executes an effect. Called by the coordinator's thread. */
-    private void onEffect(Effect effect) {
+    private void onEffect(Effect effect, ShardTerm term) {
         if (effect instanceof WriteMarkers toWrite) {
             String id = toWrite.transactionalId();
-            CompletionStage<Boolean> before = markersInProgress.get(id);
-            CompletionStage<Boolean> current = before == null
-                    ? markers.apply(toWrite)
-                    : before.handle((done, failure) -> done).thenCompose(done -> markers.apply(toWrite));
+            CompletionStage<?> before = markersInProgress.get(id);
+            CompletionStage<Set<TopicPartition>> current = before == null
+                    ? markers.send(toWrite, term)
+                    : before.handle((done, failure) -> done).thenCompose(done -> markers.send(toWrite, term));
             markersInProgress.put(id, current);
-            current.whenComplete((isDone, failure) -> {
+            current.whenComplete((unmarked, failure) -> {
                 markersInProgress.remove(id, current);
-                onMarkersWritten(toWrite, failure == null && isDone);
+                onMarkersWritten(toWrite, failure == null ? unmarked : toWrite.partitions(), term);
             });
         }
     }
 
-    private void onMarkersWritten(WriteMarkers written, boolean isDone) {
-        runtime.submit(
+    /**
+     * Reports to the shard that has sent the markers. A later instance waits for its own markers, which could otherwise
+     * end the producer's next transaction.
+     */
+    private void onMarkersWritten(WriteMarkers written, Set<TopicPartition> unmarked, ShardTerm term) {
+        runtime.<ErrorCode>submit(
                 partitionFor(written.transactionalId()),
                 0,
-                (shard, pendingRequest, now) -> shard.onMarkersWritten(written, isDone, pendingRequest, now),
-                // This fails only while the shard is being loaded. The loaded shard writes the markers again.
+                (shard, pendingRequest, now) -> term.isActive()
+                        ? shard.onMarkersWritten(written, unmarked, pendingRequest, now)
+                        : Decision.respond(pendingRequest, ErrorCode.NOT_COORDINATOR),
+                // This fails only if the shard was unloaded. The next instance writes the markers again.
                 error -> error);
     }
 
@@ -325,18 +342,16 @@ public final class TransactionCoordinator implements AutoCloseable {
                 error -> new DescribedTransaction(error, transactionalId, null));
     }
 
-    /** Returns all transactional ids, sorted. */
+    /** Returns the transactional ids that this broker coordinates, sorted. */
     public CompletionStage<ListedTransactions> list() {
         CompletionStage<ListedTransactions> gathered =
                 CompletableFuture.completedFuture(new ListedTransactions(ErrorCode.NONE, List.of()));
-        for (int partition = 0; partition < runtime.partitions(); partition++) {
-            gathered = gathered.thenCombine(
-                    runtime.submit(
-                            partition,
-                            REQUEST_BYTES,
-                            (shard, pendingRequest, now) -> shard.list(pendingRequest),
-                            error -> new ListedTransactions(error, List.of())),
-                    TransactionCoordinator::merged);
+        List<CompletionStage<ListedTransactions>> parts = runtime.submitToAll(
+                REQUEST_BYTES,
+                (shard, pendingRequest, now) -> shard.list(pendingRequest),
+                error -> new ListedTransactions(error, List.of()));
+        for (CompletionStage<ListedTransactions> part : parts) {
+            gathered = gathered.thenCombine(part, TransactionCoordinator::merged);
         }
         return gathered;
     }

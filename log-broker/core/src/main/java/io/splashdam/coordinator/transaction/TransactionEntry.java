@@ -1,8 +1,10 @@
 package io.splashdam.coordinator.transaction;
 
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.coordinator.PendingRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 
 /**
  * A transactional id in a shard: its persistent state, and state that exists only in memory.
@@ -29,6 +31,12 @@ final class TransactionEntry {
 
     /** When to write markers again after a failure. */
     long retryAtMs = NEVER;
+
+    /** The delay before the last retry of markers; 0 if there was none for this transaction. */
+    long retryBackoffMs;
+
+    /** The partitions whose markers are written again at {@link #retryAtMs}. */
+    Set<TopicPartition> unmarked = Set.of();
 
     /** When the shard checks this entry next. Never later than the entry's earliest deadline. */
     long wakeUpMs = NEVER;

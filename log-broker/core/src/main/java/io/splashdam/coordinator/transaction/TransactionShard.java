@@ -35,8 +35,10 @@ final class TransactionShard implements CoordinatorShard {
      */
     static final long ADD_MAX_WAIT_MS = 100;
 
-    /** The time before markers are written again after a failure. */
-    static final long MARKER_RETRY_MS = 200;
+    /** The time before markers are written again after the first failure. It doubles with each further one. */
+    private static final long MARKER_RETRY_MIN_MS = 10;
+
+    private static final long MARKER_RETRY_MAX_MS = 200;
 
     /** The maximum number of entries that one timer call handles, so that requests are not delayed. */
     private static final int MAX_ENTRIES_PER_STEP = 256;
@@ -99,6 +101,8 @@ final class TransactionShard implements CoordinatorShard {
         entry.stored = stored;
         entry.updatedAtMs = now.toMonotonicMs(stored.updateMs());
         entry.retryAtMs = TransactionEntry.NEVER;
+        entry.retryBackoffMs = 0;
+        entry.unmarked = Set.of();
         updateEmbedded(transactionalId, stored);
         schedule(entry);
     }
@@ -304,21 +308,27 @@ final class TransactionShard implements CoordinatorShard {
     /**
      * Called when the markers of a transaction were written.
      *
-     * @param isDone false if some markers could not be written; they are written again later
+     * @param unmarked the partitions whose markers could not be written; they are written again later
      */
     Decision onMarkersWritten(
-            WriteMarkers markers, boolean isDone, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
+            WriteMarkers markers,
+            Set<TopicPartition> unmarked,
+            PendingRequest<ErrorCode> pendingRequest,
+            ClockReading now) {
         TransactionEntry entry = entries.get(markers.transactionalId());
         List<CoordinatorRecord> records = new ArrayList<>(1);
         List<Completion<?>> completions = new ArrayList<>(1);
         completions.add(new Completion<>(pendingRequest, ErrorCode.NONE));
         if (entry != null && isOf(markers, entry.stored)) {
-            if (isDone) {
+            if (unmarked.isEmpty()) {
                 Transaction completed = entry.stored.completed(now.wallMs());
                 records.add(TransactionRecords.of(entry.transactionalId, completed));
                 addWaiting(entry, completed, now, records, completions);
             } else {
-                entry.retryAtMs = now.nowMs() + MARKER_RETRY_MS;
+                entry.unmarked = unmarked;
+                entry.retryBackoffMs =
+                        Math.min(MARKER_RETRY_MAX_MS, Math.max(MARKER_RETRY_MIN_MS, 2 * entry.retryBackoffMs));
+                entry.retryAtMs = now.nowMs() + entry.retryBackoffMs;
                 schedule(entry);
             }
         }
@@ -449,7 +459,7 @@ final class TransactionShard implements CoordinatorShard {
     private static void retryMarkers(TransactionEntry entry, ClockReading now, List<Effect> effects) {
         if (entry.stored.state().isPrepared() && entry.retryAtMs <= now.nowMs()) {
             entry.retryAtMs = TransactionEntry.NEVER;
-            effects.add(WriteMarkers.of(entry.transactionalId, entry.stored));
+            effects.add(WriteMarkers.of(entry.transactionalId, entry.stored).withPartitions(entry.unmarked));
         }
     }
 

@@ -2,7 +2,9 @@ package io.splashdam.coordinator.transaction;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.coordinator.Effect;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Represents an effect that writes a transaction's markers to its partitions, after the outcome of the transaction was
@@ -27,5 +29,9 @@ public record WriteMarkers(
                 prepared.state() == TransactionState.PREPARE_COMMIT,
                 prepared.isVersion2(),
                 prepared.partitions());
+    }
+
+    WriteMarkers withPartitions(Set<TopicPartition> remaining) {
+        return new WriteMarkers(transactionalId, producerId, epoch, isCommit, isVersion2, new TreeSet<>(remaining));
     }
 }

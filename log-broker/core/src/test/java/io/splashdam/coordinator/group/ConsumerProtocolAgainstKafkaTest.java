@@ -14,10 +14,13 @@ import io.splashdam.coordinator.GroupListener;
 import io.splashdam.coordinator.GroupMemory;
 import io.splashdam.coordinator.PendingRequest;
 import io.splashdam.coordinator.assignor.Assignment;
+import io.splashdam.coordinator.group.consumer.ConsumerGroup;
 import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatRequest;
 import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatResponse;
+import io.splashdam.coordinator.group.consumer.ConsumerMember;
 import io.splashdam.coordinator.group.offset.CommitRequest;
 import io.splashdam.coordinator.group.offset.CommitResponse;
+import io.splashdam.coordinator.group.offset.GroupStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -163,6 +166,22 @@ class ConsumerProtocolAgainstKafkaTest {
                 } else {
                     advance(random.nextInt(10) == 0 ? random.nextInt(60_000) : random.nextInt(4_000));
                 }
+            }
+            checkTakesOver(kafka.log());
+            checkTakesOver(KafkaGroupCoordinator.compacted(kafka.log()));
+        }
+
+        private void checkTakesOver(List<CoordinatorRecord> kafkasLog) {
+            GroupStore store = new GroupStore();
+            kafkasLog.forEach(record -> store.replay(record, now()));
+            ConsumerGroup loaded = store.consumerGroup(GROUP);
+            ConsumerGroup expected = ours.store().consumerGroup(GROUP);
+            assertThat(loaded.epoch()).isEqualTo(expected.epoch());
+            assertThat(loaded.assignmentEpoch()).isEqualTo(expected.assignmentEpoch());
+            assertThat(loaded.size()).isEqualTo(expected.size());
+            for (ConsumerMember member : expected.members()) {
+                assertThat(loaded.member(member.memberId()).current()).isEqualTo(member.current());
+                assertThat(loaded.target(member.memberId())).isEqualTo(expected.target(member.memberId()));
             }
         }
 

@@ -71,6 +71,7 @@ final class ConsumerSimulation {
                 settle();
             }
         }
+        KafkaGroupCoordinator.checkLoads(world.log.records(0));
     }
 
     private void step() {

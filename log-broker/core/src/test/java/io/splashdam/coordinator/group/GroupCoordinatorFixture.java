@@ -17,6 +17,7 @@ import io.splashdam.coordinator.LogReplay;
 import io.splashdam.coordinator.MemoryShardLog;
 import io.splashdam.coordinator.SchemaWriter;
 import io.splashdam.coordinator.ShardLog;
+import io.splashdam.coordinator.ShardPartitioner;
 import io.splashdam.coordinator.TransactionWrite;
 import io.splashdam.coordinator.group.classic.HeartbeatRequest;
 import io.splashdam.coordinator.group.classic.JoinRequest;
@@ -98,23 +99,23 @@ public final class GroupCoordinatorFixture {
         memory = new GroupMemory(config.membersMaxBytes());
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(config.pendingMaxBytes(), maxBatchBytes, 1_000);
         coordinator = new GroupCoordinator(
-                new CoordinatorRuntime<>(
-                        limits,
-                        partitions,
-                        () -> {
-                            GroupShard shard = new GroupShard(
-                                    config,
-                                    limits.maxDecisionBytes(),
-                                    random,
-                                    GroupListener.NONE,
-                                    () -> this.image,
-                                    memory.forShard());
-                            shards.add(shard);
-                            return shard;
-                        },
-                        new Watched(log)),
+                new CoordinatorRuntime<>(limits, () -> {
+                    GroupShard shard = new GroupShard(
+                            config,
+                            limits.maxDecisionBytes(),
+                            random,
+                            GroupListener.NONE,
+                            () -> this.image,
+                            memory.forShard());
+                    shards.add(shard);
+                    return shard;
+                }),
+                ShardPartitioner.ofSingleNode(partitions),
                 config.consumer(),
                 memory);
+        for (int partition = 0; partition < partitions; partition++) {
+            coordinator.elect(partition, 0, new Watched(log));
+        }
         run();
     }
 

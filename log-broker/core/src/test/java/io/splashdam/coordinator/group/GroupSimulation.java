@@ -90,6 +90,9 @@ final class GroupSimulation {
             check();
         }
         settleAll();
+        for (int partition = 0; partition < world.partitions; partition++) {
+            KafkaGroupCoordinator.checkLoads(world.log.records(partition));
+        }
     }
 
     private void step() {

@@ -5,8 +5,10 @@ import io.splashdam.cluster.TopicImage;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorTimer;
 import org.apache.kafka.coordinator.group.GroupConfigManager;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
+import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
 import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
@@ -58,6 +61,8 @@ final class KafkaGroupCoordinator {
     private final GroupCoordinatorShard shard;
     private final GroupMetadataManager groups;
     private final SnapshotRegistry snapshots = new SnapshotRegistry(new LogContext());
+    private final GroupCoordinatorRecordSerde serde = new GroupCoordinatorRecordSerde();
+    private final List<CoordinatorRecord> written = new ArrayList<>();
     private long nowMs;
     private long offset;
 
@@ -165,6 +170,42 @@ final class KafkaGroupCoordinator {
                 (proxy, method, arguments) -> method.getReturnType() == boolean.class ? false : null);
     }
 
+    // ---- the log
+
+    /** Checks that Kafka, which validates the order of records, can take over a log before and after its compaction. */
+    static void checkLoads(List<io.splashdam.coordinator.CoordinatorRecord> log) {
+        load(log);
+        load(compacted(log));
+    }
+
+    private static void load(List<io.splashdam.coordinator.CoordinatorRecord> log) {
+        KafkaGroupCoordinator kafka = new KafkaGroupCoordinator(Map.of(), 0);
+        for (var record : log) {
+            ByteBuffer value = record.value() == null ? null : ByteBuffer.wrap(record.value());
+            kafka.shard.replay(
+                    kafka.offset++, -1L, (short) -1, kafka.serde.deserialize(ByteBuffer.wrap(record.key()), value));
+        }
+    }
+
+    /** Returns the last record of each key, in the order of the log. */
+    static List<io.splashdam.coordinator.CoordinatorRecord> compacted(
+            List<io.splashdam.coordinator.CoordinatorRecord> log) {
+        var last = new LinkedHashMap<ByteBuffer, io.splashdam.coordinator.CoordinatorRecord>();
+        for (var record : log) {
+            last.remove(ByteBuffer.wrap(record.key()));
+            last.put(ByteBuffer.wrap(record.key()), record);
+        }
+        return List.copyOf(last.values());
+    }
+
+    /** Returns the records that Kafka has written. */
+    List<io.splashdam.coordinator.CoordinatorRecord> log() {
+        return written.stream()
+                .map(each -> new io.splashdam.coordinator.CoordinatorRecord(
+                        serde.serializeKey(each), serde.serializeValue(each)))
+                .toList();
+    }
+
     // ---- requests
 
     CompletableFuture<JoinGroupResponseData> join(JoinGroupRequestData request, int version) {
@@ -230,6 +271,7 @@ final class KafkaGroupCoordinator {
     }
 
     private <R> R commit(CoordinatorResult<R, CoordinatorRecord> result) {
+        written.addAll(result.records());
         if (result.replayRecords()) {
             for (CoordinatorRecord record : result.records()) {
                 shard.replay(offset++, -1L, (short) -1, record);

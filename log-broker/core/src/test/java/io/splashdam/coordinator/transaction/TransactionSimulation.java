@@ -9,11 +9,14 @@ import io.splashdam.config.TransactionConfig;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.CoordinatorRecord;
 import io.splashdam.coordinator.MemoryShardLog;
+import io.splashdam.coordinator.ShardPartitioner;
+import io.splashdam.coordinator.ShardTerm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,20 +45,22 @@ final class TransactionSimulation {
     /** The current {@code transaction.version}, which can change at any time. */
     private boolean isVersion2 = true;
 
-    private record Marker(WriteMarkers markers, CompletableFuture<Boolean> done) {}
+    private record Marker(WriteMarkers markers, CompletableFuture<Set<TopicPartition>> done) {}
 
     TransactionSimulation(long seed) {
         random = new Random(seed);
         TransactionConfig defaults = BrokerConfig.defaults().transaction();
         coordinator = new TransactionCoordinator(
                 defaults,
-                PARTITIONS,
+                ShardPartitioner.ofSingleNode(PARTITIONS),
                 1_000_000,
-                log,
                 this::write,
                 () -> CompletableFuture.completedFuture(nextProducerId++),
                 () -> isVersion2,
                 TransactionListener.NONE);
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            coordinator.elect(partition, 0, log);
+        }
         for (int i = 0; i < 4; i++) {
             partitions.put(new TopicPartition("t", i), new SimulatedPartition());
         }
@@ -65,7 +70,7 @@ final class TransactionSimulation {
         }
     }
 
-    private CompletionStage<Boolean> write(WriteMarkers toWrite) {
+    private CompletionStage<Set<TopicPartition>> write(WriteMarkers toWrite, ShardTerm term) {
         Marker marker = new Marker(toWrite, new CompletableFuture<>());
         markers.add(marker);
         return marker.done();
@@ -125,7 +130,7 @@ final class TransactionSimulation {
             }
             partitions.get(each).end(next.markers());
         }
-        next.done().complete(!isRefusedForNow);
+        next.done().complete(isRefusedForNow ? next.markers().partitions() : Set.of());
     }
 
     private void checkReplay() {

@@ -7,10 +7,12 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.MemoryShardLog;
+import io.splashdam.coordinator.ShardPartitioner;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that transaction timeouts depend only on the monotonic clock, even if the system time changes. */
@@ -20,15 +22,19 @@ class TransactionTimeoutTest {
     private final MemoryShardLog log = new MemoryShardLog(1);
     private final TransactionCoordinator coordinator = new TransactionCoordinator(
             BrokerConfig.defaults().transaction(),
-            1,
+            ShardPartitioner.ofSingleNode(1),
             1_000_000,
-            log,
-            markers -> CompletableFuture.completedFuture(true),
+            (markers, term) -> CompletableFuture.completedFuture(Set.of()),
             () -> CompletableFuture.completedFuture(7L),
             () -> true,
             TransactionListener.NONE);
     private long nowMs = 1_000;
     private long wallMs = 1_000_000;
+
+    @BeforeEach
+    void elect() {
+        coordinator.elect(0, 0, log);
+    }
 
     @Test
     void aJumpOfTheWallClockDoesNotAbortTransactions() {

@@ -105,6 +105,7 @@ public final class GroupStore {
     private String replayOffset(OffsetCommitRecords.Key key, byte @Nullable [] value, ClockReading now) {
         if (value == null) {
             removeOffset(key);
+            pending.removeOffset(key);
         } else {
             put(key, stored(value, now));
         }

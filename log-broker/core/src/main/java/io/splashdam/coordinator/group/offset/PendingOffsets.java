@@ -45,6 +45,18 @@ final class PendingOffsets {
         return ended.offsets();
     }
 
+    /** Removes an offset from all transactions, which stay open. A tombstone has the same effect in Kafka. */
+    void removeOffset(Key key) {
+        if (byOffset.remove(key) == null) {
+            return;
+        }
+        for (TransactionOffsets open : byProducer.values()) {
+            if (open.offsets().remove(key) != null) {
+                countDown(byGroup, key.group());
+            }
+        }
+    }
+
     /** Returns the epoch of the producer's open transaction, or -1 if it has none here. */
     short epochOf(long producerId) {
         TransactionOffsets open = byProducer.get(producerId);

@@ -1,0 +1,32 @@
+package io.splashdam.coordinator;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.TopicImage;
+import java.util.function.Supplier;
+
+/** Maps a group id or a transactional id to the partition of the internal topic that stores it. Thread-safe. */
+@FunctionalInterface
+public interface ShardPartitioner {
+    /** The partition of all keys while a cluster does not have the internal topic. */
+    int NO_PARTITION = -1;
+
+    /** Returns the partition of a key, or {@link #NO_PARTITION}. */
+    int partitionFor(String key);
+
+    /** Returns Kafka's mapping for the topic in the metadata, on which all brokers of a cluster must agree. */
+    static ShardPartitioner ofCluster(Supplier<ClusterImage> image, String internalTopic) {
+        return key -> {
+            TopicImage topic = image.get().topic(internalTopic);
+            int hash = key.hashCode();
+            return topic == null ? NO_PARTITION : (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % topic.partitions();
+        };
+    }
+
+    /**
+     * Returns the mapping of a single node. It differs from Kafka's for negative hash codes, and existing data
+     * directories depend on it (ADR 24).
+     */
+    static ShardPartitioner ofSingleNode(int partitions) {
+        return key -> (key.hashCode() & Integer.MAX_VALUE) % partitions;
+    }
+}
