@@ -32,6 +32,7 @@ public final class Embedded implements LogClient {
     private final LocalClient client;
 
     private Embedded(LocalClient client) {
+        client.requireSingleNode("applications on the embedded log");
         this.client = client;
     }
 

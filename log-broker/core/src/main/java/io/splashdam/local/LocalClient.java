@@ -30,6 +30,9 @@ import java.util.function.Supplier;
  *
  * <p>An append completes when it is as durable as its topic requires: on disk for {@code durability=fsync}. The setting
  * {@code ring.max.bytes} limits the bytes of incomplete appends. While the limit is reached, further appends block.
+ *
+ * <p>On a node of a cluster, the client reaches only the partitions that the node leads and the groups that it
+ * coordinates. Other requests, transactions and atomic appends fail with a {@link LocalException}.
  */
 public final class LocalClient {
     private final Supplier<ClusterImage> image;
@@ -140,7 +143,10 @@ public final class LocalClient {
 
             @Override
             public void onRejected(ErrorCode error, String message) {
-                future.completeExceptionally(new LocalException(error, message));
+                future.completeExceptionally(
+                        error == ErrorCode.NOT_LEADER_OR_FOLLOWER
+                                ? LocalException.notLeader(topic, partition)
+                                : new LocalException(error, message));
             }
         });
         return future;
@@ -164,6 +170,7 @@ public final class LocalClient {
      * @return completes with the offset of the first record of each element, in the order of {@code group}
      */
     public CompletableFuture<long[]> appendAll(List<TopicBatches> group) {
+        requireSingleNode("atomic appends to several partitions");
         List<PartitionBatches> resolved = new ArrayList<>(group.size());
         for (TopicBatches part : group) {
             Partition to = partition(part.topic(), part.partition());
@@ -195,7 +202,21 @@ public final class LocalClient {
      *     after a minute
      */
     public LocalTransactionalProducer transactional(String transactionalId) {
+        requireSingleNode("embedded transactions");
         return transactional.init(transactionalId);
+    }
+
+    /**
+     * Checks that the broker does not belong to a cluster.
+     *
+     * @param feature completes the sentence "A node of a cluster does not support …"
+     * @throws LocalException if it does
+     */
+    public void requireSingleNode(String feature) {
+        if (image.get().isCluster()) {
+            throw LocalException.inCluster(
+                    ErrorCode.INVALID_REQUEST, "A node of a cluster does not support " + feature + ".");
+        }
     }
 
     /** Returns the maximum size of a transaction in bytes ({@code uncommitted.max.bytes}). */
@@ -228,7 +249,7 @@ public final class LocalClient {
      * @throws LocalException if reading from the disk fails
      */
     public long offsetForTime(String topic, int partition, long timestampMs) {
-        Partition requested = partition(topic, partition);
+        Partition requested = withCurrentOffsets(topic, partition);
         try {
             TimestampedOffset found = requested.offsetForTime(timestampMs, IsolationLevel.READ_COMMITTED);
             return found == null ? requested.readableEnd(IsolationLevel.READ_COMMITTED) : found.offset();
@@ -242,12 +263,12 @@ public final class LocalClient {
 
     /** Returns the last stable offset of a partition: the end of what a {@code read_committed} reader can read. */
     public long endOffset(String topic, int partition) {
-        return partition(topic, partition).readableEnd(IsolationLevel.READ_COMMITTED);
+        return withCurrentOffsets(topic, partition).readableEnd(IsolationLevel.READ_COMMITTED);
     }
 
     /** Returns the high watermark of a partition: the end of what a {@code read_uncommitted} reader can read. */
     public long highWatermark(String topic, int partition) {
-        return partition(topic, partition).readableEnd(IsolationLevel.READ_UNCOMMITTED);
+        return withCurrentOffsets(topic, partition).readableEnd(IsolationLevel.READ_UNCOMMITTED);
     }
 
     /**
@@ -258,6 +279,7 @@ public final class LocalClient {
      *     high watermark or the disk fails
      */
     public CompletableFuture<Long> deleteRecordsBefore(String topic, int number, long offset) {
+        requireSingleNode("deleting records in its own process");
         Partition partition = partition(topic, number);
         CompletableFuture<Long> future = new CompletableFuture<>();
         ring.run(nowMs -> {
@@ -284,6 +306,17 @@ public final class LocalClient {
     /** Returns access to the committed offsets of consumer groups, which are shared with all Kafka clients. */
     public GroupOffsets groupOffsets() {
         return groupOffsets;
+    }
+
+    /** Returns a partition whose end offsets are not lower than those that an earlier leader has reported (KIP-207). */
+    private Partition withCurrentOffsets(String topic, int number) {
+        Partition partition = partition(topic, number);
+        if (!partition.isHighWatermarkCurrent()) {
+            throw LocalException.inCluster(
+                    ErrorCode.OFFSET_NOT_AVAILABLE,
+                    "The new leader of " + partition + " does not know its end offset yet.");
+        }
+        return partition;
     }
 
     private Partition partition(String topic, int number) {

@@ -17,6 +17,20 @@ public final class LocalException extends RuntimeException {
         this.error = error;
     }
 
+    /** Creates the exception for a request that a node of a cluster cannot serve in its own process. */
+    public static LocalException inCluster(ErrorCode error, String problem) {
+        return new LocalException(
+                error,
+                problem
+                        + " Connect with the cluster's bootstrap address (bootstrap.servers) instead of the embedded client.");
+    }
+
+    static LocalException notLeader(String topic, int partition) {
+        return inCluster(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                "This node is not the leader of " + topic + "-" + partition + ", or its leader epoch has ended.");
+    }
+
     /** Returns the error code that a Kafka client would receive. */
     public ErrorCode error() {
         return error;

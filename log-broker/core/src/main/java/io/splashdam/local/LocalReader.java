@@ -74,16 +74,27 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
      *
      * @param maxBytes the maximum size of the result; a single larger batch is returned anyway
      * @param timeoutMs the time to wait for records, or 0 to return at once
-     * @throws LocalException if the position is outside the log, or the topic has been deleted
+     * @throws LocalException if the position is outside the log, the topic has been deleted, or the leader has changed
      */
     public ByteBuffer poll(int maxBytes, long timeoutMs) {
         if (isAtEnd() && timeoutMs > 0) {
             awaitProgress(timeoutMs);
         }
-        if (partition.isClosed()) {
-            throw new LocalException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, partition + " has been deleted.");
+        requireOpen();
+        ByteBuffer batches = isAtEnd() ? NOTHING : read(maxBytes);
+        if (partition.isReplicated()) {
+            // The log may be truncated as soon as the partition is closed.
+            requireOpen();
         }
-        return isAtEnd() ? NOTHING : read(maxBytes);
+        return batches;
+    }
+
+    private void requireOpen() {
+        if (partition.isClosed()) {
+            throw partition.isReplicated()
+                    ? LocalException.notLeader(topic(), partition())
+                    : new LocalException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, partition + " has been deleted.");
+        }
     }
 
     private void awaitProgress(long timeoutMs) {
