@@ -13,7 +13,6 @@ package io.splashdam.config;
  * @param offsetsRetentionMs {@code offsets.retention.minutes}
  * @param offsetsRetentionCheckIntervalMs {@code offsets.retention.check.interval.ms}
  * @param offsetsTopicPartitions {@code offsets.topic.num.partitions}; only used when the topic is created
- * @param offsetsTopicReplicationFactor {@code offsets.topic.replication.factor}; capped at the number of brokers
  * @param offsetsTopicSegmentBytes {@code offsets.topic.segment.bytes}
  * @param consumer the configuration of groups that use the consumer protocol
  */
@@ -28,7 +27,6 @@ public record GroupConfig(
         long offsetsRetentionMs,
         long offsetsRetentionCheckIntervalMs,
         int offsetsTopicPartitions,
-        int offsetsTopicReplicationFactor,
         int offsetsTopicSegmentBytes,
         ConsumerGroupConfig consumer) {
 
@@ -57,7 +55,6 @@ public record GroupConfig(
                 settings.int64(BrokerSettings.OFFSETS_RETENTION_MINUTES) * Unit.MINUTES.ms(),
                 settings.int64(BrokerSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_PARTITIONS),
-                settings.int32(BrokerSettings.OFFSETS_TOPIC_REPLICATION_FACTOR),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_SEGMENT_BYTES),
                 ConsumerGroupConfig.of(settings));
     }

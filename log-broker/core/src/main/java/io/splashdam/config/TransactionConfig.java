@@ -9,7 +9,6 @@ package io.splashdam.config;
  * @param pendingMaxBytes {@code transaction.coordinator.pending.max.bytes}
  * @param uncommittedMaxBytes {@code uncommitted.max.bytes}
  * @param topicPartitions {@code transaction.state.log.num.partitions}; only used when the topic is created
- * @param topicReplicationFactor {@code transaction.state.log.replication.factor}; capped at the number of brokers
  * @param topicSegmentBytes {@code transaction.state.log.segment.bytes}
  */
 public record TransactionConfig(
@@ -19,7 +18,6 @@ public record TransactionConfig(
         long pendingMaxBytes,
         long uncommittedMaxBytes,
         int topicPartitions,
-        int topicReplicationFactor,
         int topicSegmentBytes) {
     static TransactionConfig of(Settings settings) {
         return new TransactionConfig(
@@ -29,7 +27,6 @@ public record TransactionConfig(
                 settings.int64(BrokerSettings.TRANSACTION_PENDING_MAX_BYTES),
                 settings.int64(BrokerSettings.UNCOMMITTED_MAX_BYTES),
                 settings.int32(BrokerSettings.TRANSACTION_TOPIC_PARTITIONS),
-                settings.int32(BrokerSettings.TRANSACTION_TOPIC_REPLICATION_FACTOR),
                 settings.int32(BrokerSettings.TRANSACTION_TOPIC_SEGMENT_BYTES));
     }
 }

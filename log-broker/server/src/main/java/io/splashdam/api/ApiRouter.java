@@ -71,8 +71,8 @@ public final class ApiRouter implements FrameHandler {
     /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
     private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
 
-    private final SupportedApis apis = SupportedApis.ALL;
-    private final RequestDecoder decoder = new RequestDecoder(apis);
+    private final SupportedApis apis;
+    private final RequestDecoder decoder;
     private final Map<Short, Route<?>> routes = new HashMap<>();
     private final RequestTimer watch;
     private final Produce produce;
@@ -85,6 +85,8 @@ public final class ApiRouter implements FrameHandler {
      */
     public ApiRouter(ApiContext context, RequestTimer watch) {
         this.watch = watch;
+        apis = context.image().get().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
+        decoder = new RequestDecoder(apis);
         produce = new Produce(context); // 0
         fetch = new Fetch(context); // 1
         route(2, ListOffsetsRequestData.class, new ListOffsets(context));
@@ -127,6 +129,11 @@ public final class ApiRouter implements FrameHandler {
         route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(context));
         route(74, ListConfigResourcesRequestData.class, new ListConfigResources(context));
         route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(context));
+        var controlPlane = context.controlPlane();
+        if (controlPlane != null) {
+            ForwardedApi forwarded = new ForwardedApi(controlPlane::forward);
+            ForwardedApi.KEYS.forEach(key -> route(key, ApiMessage.class, forwarded));
+        }
     }
 
     private <Q extends ApiMessage> void route(int key, Class<Q> request, RequestHandler<Q> requestHandler) {

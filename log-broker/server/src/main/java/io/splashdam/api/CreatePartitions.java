@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Version 2 is flexible. Version 3 adds THROTTLING_QUOTA_EXCEEDED, which is never returned, because there are no
  * quotas.
  *
- * <p>Replica assignments must consist of this node alone. The timeout is ignored, because partitions are created
- * immediately.
+ * <p>On a single node, replica assignments must consist of this node alone. The timeout of the request is ignored: the
+ * response is sent when this broker has applied the change, or when no controller has responded.
  */
 final class CreatePartitions implements RequestHandler<CreatePartitionsRequestData> {
     private final ApiContext context;

@@ -27,12 +27,10 @@ import java.util.stream.Collectors;
  * <p>From version 4, a partition count or replication factor of -1 stands for the broker's default (KIP-464). Version 5
  * is flexible and returns the configs of the new topic (KIP-525). Version 7 returns its id.
  *
- * <p>Replica assignments must consist of this node alone. The timeout is ignored, because topics are created
- * immediately.
+ * <p>On a single node, replica assignments must consist of this node alone. The timeout of the request is ignored: the
+ * response is sent when this broker has applied the change, or when no controller has responded.
  */
 final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
-    private static final short ONE_REPLICA = 1;
-
     private final ApiContext context;
     private final RejectedTopicLog rejectedTopicLog;
 
@@ -101,7 +99,7 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
         CreatableTopicResult result = new CreatableTopicResult()
                 .setName(newTopic.name())
                 .setNumPartitions(context.topics().partitionsOf(newTopic))
-                .setReplicationFactor(ONE_REPLICA)
+                .setReplicationFactor((short) context.topics().replicationFactorOf(newTopic))
                 .setConfigs(configs(newTopic.configs()));
         TopicImage topic = outcome.topic();
         return topic == null ? result : result.setTopicId(TopicIds.toWire(topic.id()));

@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
@@ -94,24 +95,28 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     "Topic deletion is disabled (delete.topic.enable=false).");
         }
         TopicImage topic = find(name, wanted.topicId());
-        if (topic == null) {
+        if (topic == null && !context.image().get().isCluster()) {
             return hasId
                     ? refused(wanted, ErrorCode.UNKNOWN_TOPIC_ID, "There is no topic with this id.")
                     : refused(wanted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
         }
-        if (!seen.add(topic)) {
+        if (topic != null && !seen.add(topic)) {
             return refused(
                     wanted,
                     ErrorCode.INVALID_REQUEST,
                     "The provided topic name maps to an ID that was already supplied.");
         }
-        return context.topics()
-                .delete(topic.id())
-                .thenApply(outcome -> new DeletableTopicResult()
-                        .setName(topic.name())
-                        .setTopicId(TopicIds.toWire(topic.id()))
-                        .setErrorCode(outcome.error().code())
-                        .setErrorMessage(outcome.isDone() ? null : outcome.message()));
+        // In a cluster, this broker's image may be behind, so the controller has to look up the name.
+        CompletionStage<Outcome> deletion = name == null ? context.topics().delete(TopicIds.fromWire(wanted.topicId())) : context.topics().delete(name);
+        return deletion.thenApply(outcome -> result(wanted, outcome.isDone() ? outcome.topic() : topic, outcome));
+    }
+
+    private static DeletableTopicResult result(DeleteTopicState wanted, @Nullable TopicImage topic, Outcome outcome) {
+        return new DeletableTopicResult()
+                .setName(topic == null ? wanted.name() : topic.name())
+                .setTopicId(topic == null ? wanted.topicId() : TopicIds.toWire(topic.id()))
+                .setErrorCode(outcome.error().code())
+                .setErrorMessage(outcome.isDone() ? null : outcome.message());
     }
 
     private @Nullable TopicImage find(@Nullable String name, Uuid id) {

@@ -1,6 +1,5 @@
 package io.splashdam.api;
 
-import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
 import io.splashdam.shaded.kafka.common.message.DescribeClusterRequestData;
@@ -13,7 +12,7 @@ import java.util.concurrent.CompletionStage;
  * DescribeCluster (key 60), versions 0 to 2: returns the brokers of the cluster (KIP-700).
  *
  * <p>From version 1, clients can ask for brokers or controllers; only brokers are supported. From version 2, they can
- * ask for fenced brokers, which do not exist here.
+ * ask for fenced brokers (KIP-1073).
  */
 final class DescribeCluster implements RequestHandler<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
@@ -28,7 +27,6 @@ final class DescribeCluster implements RequestHandler<DescribeClusterRequestData
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeClusterRequestData request, RequestContext requestContext) {
-        ClusterImage image = context.image().get();
         DescribeClusterResponseData response = new DescribeClusterResponseData();
         if (request.endpointType() != BROKERS) {
             ErrorCode error = request.endpointType() == CONTROLLERS
@@ -41,13 +39,12 @@ final class DescribeCluster implements RequestHandler<DescribeClusterRequestData
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
         }
-        Node node = context.node().get();
-        response.setClusterId(image.clusterId()).setControllerId(image.nodeId()).setEndpointType(BROKERS);
-        response.brokers()
-                .add(new DescribeClusterBroker()
-                        .setBrokerId(node.id())
-                        .setHost(node.host())
-                        .setPort(node.port()));
+        ListenerView view = ListenerView.of(context);
+        response.setClusterId(view.image().clusterId()).setControllerId(view.controllerId()).setEndpointType(BROKERS);
+        for (ListenerView.ListedBroker broker : view.brokers(request.includeFencedBrokers())) {
+            Node node = broker.node();
+            response.brokers().add(new DescribeClusterBroker().setBrokerId(node.id()).setHost(node.host()).setPort(node.port()).setRack(broker.rack()).setIsFenced(broker.isFenced()));
+        }
         return Futures.completed(response);
     }
 }

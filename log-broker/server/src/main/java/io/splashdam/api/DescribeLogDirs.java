@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
-    // The only replica is the leader, which has no lag.
+    // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has one.
     private static final long NO_LAG = 0;
 
     private static final Logger log = LoggerFactory.getLogger(DescribeLogDirs.class);
@@ -79,14 +79,17 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
         for (Partition partition : context.partitions().of(topic.id())) {
             described.partitions().add(described(partition));
         }
-        to.topics().add(described);
+        if (!described.partitions().isEmpty()) {
+ to.topics().add(described);
+}
     }
 
-    /** Adds the requested partitions of a topic. As in Kafka, partitions that do not exist are left out. */
+    /** Adds the requested partitions of a topic. As in Kafka, partitions without a local replica are left out. */
     private void add(DescribableLogDirTopic wanted, DescribeLogDirsResult to) {
         DescribeLogDirsTopic described = new DescribeLogDirsTopic().setName(wanted.topic());
+        TopicImage topic = context.topic(wanted.topic());
         for (int number : wanted.partitions()) {
-            Partition partition = context.partition(wanted.topic(), number);
+            Partition partition = topic == null ? null : context.partitions().of(topic.id(), number);
             if (partition != null) {
                 described.partitions().add(described(partition));
             }

@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.TopicNames;
 import io.splashdam.partition.Partition;
 import io.splashdam.producer.ActiveProducer;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * DescribeProducers (key 61), version 0: returns the active producers of partitions, with their sequence numbers and
- * open transactions (KIP-664).
+ * open transactions (KIP-664). Followers respond too.
  */
 final class DescribeProducers implements RequestHandler<DescribeProducersRequestData> {
     private final ApiContext context;
@@ -39,8 +40,9 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
 
     private CompletionStage<TopicResponse> describe(TopicRequest topic) {
         List<CompletionStage<PartitionResponse>> partitions = new ArrayList<>();
+        TopicImage known = context.topic(topic.name());
         for (int number : topic.partitionIndexes()) {
-            Partition partition = context.partition(topic.name(), number);
+            Partition partition = known == null ? null : context.partitions().of(known.id(), number);
             partitions.add(partition == null ? Futures.completed(unknown(topic.name(), number)) : describe(partition));
         }
         return Futures.combine(
@@ -70,7 +72,14 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
         return response;
     }
 
-    private static PartitionResponse unknown(String topic, int partition) {
+    private PartitionResponse unknown(String topic, int partition) {
+        TopicImage known = context.topic(topic);
+        if (known != null && partition >= 0 && partition < known.partitions()) {
+            return new PartitionResponse()
+                    .setPartitionIndex(partition)
+                    .setErrorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code())
+                    .setErrorMessage("This broker has no replica of " + topic + "-" + partition + ".");
+        }
         String badName = TopicNames.check(topic);
         ErrorCode error = badName == null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
         return new PartitionResponse()

@@ -23,6 +23,8 @@ import java.util.concurrent.CompletionStage;
  * <p>With one node, this node is the leader, the only voter, and never behind. The leader epoch is the number of times
  * that the node was started. The offsets are the number of committed changes of the metadata. Log directories have no
  * ids.
+ *
+ * <p>This class serves a single node. In a cluster, the controller responds ({@link ForwardedApi}).
  */
 final class DescribeQuorum implements RequestHandler<DescribeQuorumRequestData> {
     private final ApiContext context;

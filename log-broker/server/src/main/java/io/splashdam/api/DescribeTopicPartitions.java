@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.TopicNames;
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsRequestData;
@@ -11,7 +12,6 @@ import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsResponseD
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition;
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +39,9 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
         }
         int limit = Math.max(
                 1, Math.min(request.responsePartitionLimit(), context.config().maxPartitionsPerResponse()));
-        ClusterImage image = context.image().get();
-        TopicPage page = new TopicPage(image, limit, request.topics().isEmpty());
-        for (String name : names(image, request)) {
+        ListenerView view = ListenerView.of(context);
+        TopicPage page = new TopicPage(view, limit, request.topics().isEmpty());
+        for (String name : names(view.image(), request)) {
             boolean isAtCursor = from != null && name.equals(from.topicName());
             if (from != null && name.compareTo(from.topicName()) < 0) {
                 continue;
@@ -85,19 +85,19 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
     /** The topics of one response. */
     private static final class TopicPage {
         final DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
-        private final ClusterImage image;
+        private final ListenerView view;
         private final boolean isOfAllTopics;
         private int left;
 
-        TopicPage(ClusterImage image, int limit, boolean isOfAllTopics) {
-            this.image = image;
+        TopicPage(ListenerView view, int limit, boolean isOfAllTopics) {
+            this.view = view;
             this.left = limit;
             this.isOfAllTopics = isOfAllTopics;
         }
 
         /** Adds a topic, starting with {@code firstPartition}. Returns false if the page is full. */
         boolean add(String name, int firstPartition) {
-            TopicImage topic = image.topic(name);
+            TopicImage topic = view.image().topic(name);
             if (topic == null && isOfAllTopics) {
                 return true;
             }
@@ -135,19 +135,17 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
                     .setTopicId(TopicIds.toWire(topic.id()))
                     .setIsInternal(topic.isInternal())
                     .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
-            List<Integer> replicas = List.of(image.nodeId());
-            for (int partition = first; partition < end; partition++) {
-                described
-                        .partitions()
-                        .add(new DescribeTopicPartitionsResponsePartition()
-                                .setPartitionIndex(partition)
-                                .setLeaderId(image.nodeId())
-                                .setLeaderEpoch(image.leaderEpoch(topic))
-                                .setReplicaNodes(replicas)
-                                .setIsrNodes(replicas)
-                                .setEligibleLeaderReplicas(List.of())
-                                .setLastKnownElr(List.of())
-                                .setOfflineReplicas(List.of()));
+            for (int number = first; number < end; number++) {
+                PartitionImage partition = view.image().partition(topic, number);
+                described.partitions().add(new DescribeTopicPartitionsResponsePartition()
+                                .setPartitionIndex(number)
+                                .setLeaderId(view.leaderOf(partition))
+                                .setLeaderEpoch(partition.leaderEpoch())
+                                .setReplicaNodes(partition.replicas())
+                                .setIsrNodes(partition.isr())
+                                .setEligibleLeaderReplicas(partition.eligibleLeaders())
+                                .setLastKnownElr(partition.lastKnownEligibleLeaders())
+                                .setOfflineReplicas(view.offline(partition.replicas())));
             }
             return described;
         }

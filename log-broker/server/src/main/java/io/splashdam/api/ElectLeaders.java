@@ -19,6 +19,8 @@ import java.util.concurrent.CompletionStage;
  * <p>With one node, each partition is led by its only replica, so an election is never needed. Partitions that the
  * request names get the error ELECTION_NOT_NEEDED. As in Kafka, the response to a request for all partitions then
  * contains only the topics.
+ *
+ * <p>This class serves a single node. In a cluster, the controller responds ({@link ForwardedApi}).
  */
 final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
     private static final byte PREFERRED = 0;

@@ -60,7 +60,7 @@ final class ListConfigResources implements RequestHandler<ListConfigResourcesReq
                 names.sort(null);
                 return names;
             case ConfigResources.BROKER, ConfigResources.BROKER_LOGGER:
-                return List.of(String.valueOf(context.image().get().nodeId()));
+                return ListenerView.of(context).brokers(true).stream().map(broker -> String.valueOf(broker.node().id())).toList();
             case ConfigResources.GROUP:
                 return context.image().get().configuredGroups().stream()
                         .sorted()

@@ -12,7 +12,6 @@ import io.splashdam.shaded.kafka.common.message.MetadataRequestData;
 import io.splashdam.shaded.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.splashdam.shaded.kafka.common.message.MetadataResponseData;
 import io.splashdam.shaded.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
-import io.splashdam.shaded.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.splashdam.shaded.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +39,9 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
     private static final int FIRST_WITH_NULL_FOR_ALL = 1;
     private static final int FIRST_WITH_IDS = 12;
 
+    /** The maximum wait for the controller of a cluster. All later responses on the connection are delayed too. */
+    private static final long MAX_CREATION_WAIT_MS = 1_000;
+
     private final ApiContext context;
 
     Metadata(ApiContext context) {
@@ -47,23 +50,27 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(MetadataRequestData request, RequestContext requestContext) {
-        ClusterImage image = context.image().get();
         List<MetadataRequestTopic> wanted = request.topics();
         if (wanted == null || wanted.isEmpty() && requestContext.version() < FIRST_WITH_NULL_FOR_ALL) {
-            return Futures.completed(withOperations(allTopics(image), request));
+            return Futures.completed(withOperations(allTopics(requestContext.version()), request));
         }
         if (requestContext.version() < FIRST_WITH_IDS
                 && wanted.stream().anyMatch(topic -> isById(topic) || topic.name() == null)) {
             return Futures.completed(refused(wanted));
         }
         boolean mayCreate = request.allowAutoTopicCreation() && context.config().isAutoCreateTopicsEnabled();
-        List<CompletionStage<MetadataResponseTopic>> parts = new ArrayList<>(wanted.size());
-        for (WantedTopic topic : distinct(wanted)) {
-            parts.add(describe(image, topic, mayCreate));
+        List<WantedTopic> topics = List.copyOf(distinct(wanted));
+        List<CompletionStage<ErrorCode>> parts = new ArrayList<>(topics.size());
+        for (WantedTopic topic : topics) {
+            parts.add(prepare(topic.name(), mayCreate));
         }
-        return Futures.combine(parts, topics -> {
-            MetadataResponseData response = cluster(context.image().get());
-            response.topics().addAll(topics);
+        return Futures.combine(parts, errorsIfMissing -> {
+            // Brokers and topics come from one image, so that each leader is among the brokers.
+            ListenerView view = ListenerView.of(context);
+            MetadataResponseData response = cluster(view);
+            for (int i = 0; i < topics.size(); i++) {
+                response.topics().add(describe(view, topics.get(i), errorsIfMissing.get(i), requestContext.version()));
+            }
             return withOperations(response, request);
         });
     }
@@ -110,90 +117,64 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
         return distinct;
     }
 
-    private MetadataResponseData allTopics(ClusterImage image) {
-        MetadataResponseData response = cluster(image);
-        for (TopicImage topic : image.topics()) {
-            response.topics().add(described(image, topic));
+    private MetadataResponseData allTopics(short version) {
+        ListenerView view = ListenerView.of(context);
+        MetadataResponseData response = cluster(view);
+        for (TopicImage topic : view.image().topics()) {
+            response.topics().add(TopicMetadata.of(view, topic, version));
         }
         return response;
     }
 
-    private MetadataResponseData cluster(ClusterImage image) {
-        Node node = context.node().get();
+    private static MetadataResponseData cluster(ListenerView view) {
         MetadataResponseData response =
-                new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(image.nodeId());
-        response.brokers()
-                .add(new MetadataResponseBroker()
-                        .setNodeId(node.id())
-                        .setHost(node.host())
-                        .setPort(node.port()));
+                new MetadataResponseData().setClusterId(view.image().clusterId()).setControllerId(view.controllerId());
+        for (ListenerView.ListedBroker broker : view.brokers(false)) {
+            Node node = broker.node();
+            response.brokers().add(new MetadataResponseBroker().setNodeId(node.id()).setHost(node.host()).setPort(node.port()).setRack(broker.rack()));
+        }
         return response;
     }
 
-    private CompletionStage<MetadataResponseTopic> describe(ClusterImage image, WantedTopic wanted, boolean mayCreate) {
-        String name = wanted.name();
+    /** Creates the topic if that is necessary and allowed. Returns the error to report if it does not exist afterwards. */
+    private CompletionStage<ErrorCode> prepare(@Nullable String name, boolean mayCreate) {
         if (name == null) {
-            TopicImage topic = image.topic(wanted.id());
-            return Futures.completed(topic == null ? unknownId(wanted.id()) : described(image, topic));
-        }
-        TopicImage topic = image.topic(name);
-        if (topic != null) {
-            return Futures.completed(described(image, topic));
+            return Futures.completed(ErrorCode.UNKNOWN_TOPIC_ID);
         }
         if (TopicNames.check(name) != null) {
-            return Futures.completed(unknown(name, ErrorCode.INVALID_TOPIC_EXCEPTION));
+            return Futures.completed(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         boolean isReserved = name.equals(ClusterImage.METADATA_TOPIC);
-        return mayCreate && !isReserved
+        return mayCreate && !isReserved && context.topic(name) == null
                 ? create(name)
-                : Futures.completed(unknown(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
+                : Futures.completed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private CompletionStage<MetadataResponseTopic> create(String name) {
+    private CompletionStage<ErrorCode> create(String name) {
         Topics topics = context.topics();
         CompletableFuture<Outcome> creation = switch (name) {
             case ClusterImage.OFFSETS_TOPIC -> topics.findOrCreateOffsets();
             case ClusterImage.TRANSACTIONS_TOPIC -> topics.findOrCreateTransactions();
             default -> topics.findOrCreate(name);
         };
-        return creation.thenApply(outcome -> {
-            ClusterImage now = context.image().get();
-            TopicImage topic = now.topic(name);
-            if (topic != null) {
-                return described(now, topic);
-            }
-            return unknown(name, outcome.isDone() ? ErrorCode.LEADER_NOT_AVAILABLE : outcome.error());
-        });
-    }
-
-    private static MetadataResponseTopic unknown(String name, ErrorCode error) {
-        return new MetadataResponseTopic().setName(name).setErrorCode(error.code());
-    }
-
-    private static MetadataResponseTopic unknownId(UUID id) {
-        return new MetadataResponseTopic()
-                .setName(null)
-                .setTopicId(TopicIds.toWire(id))
-                .setErrorCode(ErrorCode.UNKNOWN_TOPIC_ID.code());
-    }
-
-    private MetadataResponseTopic described(ClusterImage image, TopicImage topic) {
-        MetadataResponseTopic described = new MetadataResponseTopic()
-                .setName(topic.name())
-                .setTopicId(TopicIds.toWire(topic.id()))
-                .setIsInternal(topic.isInternal());
-        List<Integer> replicas = List.of(image.nodeId());
-        for (int partition = 0; partition < topic.partitions(); partition++) {
-            described
-                    .partitions()
-                    .add(new MetadataResponsePartition()
-                            .setPartitionIndex(partition)
-                            .setLeaderId(image.nodeId())
-                            .setLeaderEpoch(image.leaderEpoch(topic))
-                            .setReplicaNodes(replicas)
-                            .setIsrNodes(replicas)
-                            .setOfflineReplicas(List.of()));
+        if (!context.image().get().isCluster()) {
+            return creation.thenApply(outcome -> outcome.isDone() ? ErrorCode.LEADER_NOT_AVAILABLE : outcome.error());
         }
-        return described;
+        // Other errors, such as too few brokers, can be temporary, so the client must retry.
+        return creation.thenApply(Outcome::error)
+                .thenApply(error -> error == ErrorCode.INVALID_TOPIC_EXCEPTION ? error : ErrorCode.LEADER_NOT_AVAILABLE)
+                .completeOnTimeout(ErrorCode.LEADER_NOT_AVAILABLE, MAX_CREATION_WAIT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static MetadataResponseTopic describe(ListenerView view, WantedTopic wanted, ErrorCode errorIfMissing, short version) {
+        String name = wanted.name();
+        TopicImage topic = name == null ? view.image().topic(wanted.id()) : view.image().topic(name);
+        return topic == null
+                ? unknown(name, errorIfMissing).setTopicId(TopicIds.toWire(wanted.id()))
+                : TopicMetadata.of(view, topic, version);
+    }
+
+    private static MetadataResponseTopic unknown(@Nullable String name, ErrorCode error) {
+        return new MetadataResponseTopic().setName(name).setErrorCode(error.code());
     }
 }

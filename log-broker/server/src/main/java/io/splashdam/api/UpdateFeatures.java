@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only {@code transaction.version} has several levels; the level of all other features is fixed ({@link Feature}).
  * An update to the current level succeeds. As in Kafka, one invalid update fails the whole request.
+ *
+ * <p>This class serves a single node. In a cluster, the controller responds ({@link ForwardedApi}).
  */
 final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> {
     private static final int FIRST_WITH_TYPES = 1;

@@ -9,6 +9,8 @@ import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData.Finalize
 import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKeyCollection;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKeyCollection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -45,19 +47,24 @@ public final class ApiVersionsResponse {
         }
         return new ApiVersionsResponseData()
                 .setApiKeys(apis.toCollection())
-                .setSupportedFeatures(supportedFeatures(version))
+                .setSupportedFeatures(supportedFeatures(version, image))
                 .setFinalizedFeatures(finalizedFeatures(image))
                 .setFinalizedFeaturesEpoch(image.featuresEpoch());
     }
 
-    private static SupportedFeatureKeyCollection supportedFeatures(short version) {
+    /**
+     * Returns the supported levels. They include all finalized levels of a cluster, because its controller only
+     * registers brokers that support them.
+     */
+    private static SupportedFeatureKeyCollection supportedFeatures(short version, ClusterImage image) {
         SupportedFeatureKeyCollection features = new SupportedFeatureKeyCollection();
-        for (Feature feature : Feature.values()) {
-            if (feature.minLevel() > 0 || version >= FIRST_WITH_LEVEL_0) {
-                features.add(new SupportedFeatureKey()
-                        .setName(feature.key())
-                        .setMinVersion(feature.minLevel())
-                        .setMaxVersion(feature.maxLevel()));
+        for (Map.Entry<String, Integer> finalized : finalizedLevels(image).entrySet()) {
+            Feature feature = Feature.of(finalized.getKey());
+            int level = finalized.getValue();
+            int min = feature == null ? 0 : Math.min(level, feature.minLevel());
+            int max = feature == null ? level : Math.max(level, feature.maxLevel());
+            if (min > 0 || version >= FIRST_WITH_LEVEL_0) {
+                features.add(new SupportedFeatureKey().setName(finalized.getKey()).setMinVersion((short) min).setMaxVersion((short) max));
             }
         }
         return features;
@@ -65,16 +72,22 @@ public final class ApiVersionsResponse {
 
     private static FinalizedFeatureKeyCollection finalizedFeatures(ClusterImage image) {
         FinalizedFeatureKeyCollection features = new FinalizedFeatureKeyCollection();
-        for (Feature feature : Feature.values()) {
-            short level = feature.finalizedLevel(image);
+        for (Map.Entry<String, Integer> finalized : finalizedLevels(image).entrySet()) {
+            short level = finalized.getValue().shortValue();
             if (level > 0) {
-                features.add(new FinalizedFeatureKey()
-                        .setName(feature.key())
-                        .setMinVersionLevel(level)
-                        .setMaxVersionLevel(level));
+                features.add(new FinalizedFeatureKey().setName(finalized.getKey()).setMinVersionLevel(level).setMaxVersionLevel(level));
             }
         }
         return features;
+    }
+
+    private static Map<String, Integer> finalizedLevels(ClusterImage image) {
+        Map<String, Integer> levels = new LinkedHashMap<>();
+        for (Feature feature : Feature.values()) {
+            levels.put(feature.key(), (int) feature.finalizedLevel(image));
+        }
+        levels.putAll(image.features().levels());
+        return levels;
     }
 
     /**

@@ -61,6 +61,9 @@ public enum Feature {
 
     /** Returns the finalized level, which is in effect now. */
     public short finalizedLevel(ClusterImage image) {
-        return this == TRANSACTION_VERSION ? (short) image.features().transactionVersion() : maxLevel;
+        if (this == TRANSACTION_VERSION) {
+            return (short) image.features().transactionVersion();
+        }
+        return image.isCluster() ? image.features().levels().getOrDefault(key, 0).shortValue() : maxLevel;
     }
 }

@@ -2,7 +2,9 @@ package io.splashdam.wire;
 
 import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnRequestData;
+import io.splashdam.shaded.kafka.common.message.AddRaftVoterRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
 import io.splashdam.shaded.kafka.common.message.ConsumerGroupDescribeRequestData;
 import io.splashdam.shaded.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -31,6 +33,7 @@ import io.splashdam.shaded.kafka.common.message.LeaveGroupRequestData;
 import io.splashdam.shaded.kafka.common.message.ListConfigResourcesRequestData;
 import io.splashdam.shaded.kafka.common.message.ListGroupsRequestData;
 import io.splashdam.shaded.kafka.common.message.ListOffsetsRequestData;
+import io.splashdam.shaded.kafka.common.message.ListPartitionReassignmentsRequestData;
 import io.splashdam.shaded.kafka.common.message.ListTransactionsRequestData;
 import io.splashdam.shaded.kafka.common.message.MetadataRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetCommitRequestData;
@@ -38,8 +41,11 @@ import io.splashdam.shaded.kafka.common.message.OffsetDeleteRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetFetchRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
 import io.splashdam.shaded.kafka.common.message.ProduceRequestData;
+import io.splashdam.shaded.kafka.common.message.RemoveRaftVoterRequestData;
 import io.splashdam.shaded.kafka.common.message.SyncGroupRequestData;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData;
+import io.splashdam.shaded.kafka.common.message.UnregisterBrokerRequestData;
+import io.splashdam.shaded.kafka.common.message.UnregisterControllerRequestData;
 import io.splashdam.shaded.kafka.common.message.UpdateFeaturesRequestData;
 import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersRequestData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
@@ -84,17 +90,23 @@ enum KafkaApi {
     DELETE_GROUPS(42, 0, 3, 2),
     ELECT_LEADERS(43, 0, 2, 2),
     INCREMENTAL_ALTER_CONFIGS(44, 0, 1, 1),
+    ALTER_PARTITION_REASSIGNMENTS(45, 0, 1, 0),
+    LIST_PARTITION_REASSIGNMENTS(46, 0, 0, 0),
     OFFSET_DELETE(47, 0, 0, Short.MAX_VALUE),
     DESCRIBE_QUORUM(55, 0, 2, 0),
     UPDATE_FEATURES(57, 0, 2, 0),
     DESCRIBE_CLUSTER(60, 0, 2, 0),
     DESCRIBE_PRODUCERS(61, 0, 0, 0),
+    UNREGISTER_BROKER(64, 0, 0, 0),
     DESCRIBE_TRANSACTIONS(65, 0, 0, 0),
     LIST_TRANSACTIONS(66, 0, 2, 0),
     CONSUMER_GROUP_HEARTBEAT(68, 0, 1, 0),
     CONSUMER_GROUP_DESCRIBE(69, 0, 1, 0),
     LIST_CONFIG_RESOURCES(74, 0, 1, 0),
-    DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0);
+    DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0),
+    ADD_RAFT_VOTER(80, 0, 1, 0),
+    REMOVE_RAFT_VOTER(81, 0, 0, 0),
+    UNREGISTER_CONTROLLER(94, 0, 0, 0);
 
     private static final KafkaApi[] BY_KEY = new KafkaApi[128];
 
@@ -146,6 +158,14 @@ enum KafkaApi {
 
     short maxVersion() {
         return maxVersion;
+    }
+
+    /** Returns whether the API is only served by the brokers of a cluster. */
+    boolean requiresCluster() {
+        return switch (this) {
+            case ALTER_PARTITION_REASSIGNMENTS, LIST_PARTITION_REASSIGNMENTS, UNREGISTER_BROKER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, UNREGISTER_CONTROLLER -> true;
+            default -> false;
+        };
     }
 
     boolean isSupported(short version) {
@@ -209,6 +229,12 @@ enum KafkaApi {
             case CONSUMER_GROUP_DESCRIBE -> new ConsumerGroupDescribeRequestData();
             case LIST_CONFIG_RESOURCES -> new ListConfigResourcesRequestData();
             case DESCRIBE_TOPIC_PARTITIONS -> new DescribeTopicPartitionsRequestData();
+            case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsRequestData();
+            case LIST_PARTITION_REASSIGNMENTS -> new ListPartitionReassignmentsRequestData();
+            case UNREGISTER_BROKER -> new UnregisterBrokerRequestData();
+            case ADD_RAFT_VOTER -> new AddRaftVoterRequestData();
+            case REMOVE_RAFT_VOTER -> new RemoveRaftVoterRequestData();
+            case UNREGISTER_CONTROLLER -> new UnregisterControllerRequestData();
         };
     }
 }

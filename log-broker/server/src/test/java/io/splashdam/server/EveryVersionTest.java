@@ -414,7 +414,7 @@ class EveryVersionTest {
                 new ApiVersionsRequestData().setClientSoftwareName("raw").setClientSoftwareVersion("1");
         ApiVersionsResponseData answer = client.ask(request, version, ApiVersionsResponseData.class);
         assertThat(answer.errorCode()).isEqualTo((short) NONE);
-        assertThat(answer.apiKeys()).hasSize(SupportedApis.ALL.keys().size());
+        assertThat(answer.apiKeys()).hasSize(SupportedApis.SINGLE_NODE.keys().size());
         assertThat(answer.finalizedFeatures().find("metadata.version") != null).isEqualTo(version >= 3);
     }
 

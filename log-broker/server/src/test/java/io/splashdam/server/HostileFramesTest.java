@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 @Timeout(120)
 class HostileFramesTest {
     private static final int FRAMES = 1_000;
-    private static final List<Short> KEYS = SupportedApis.ALL.keys();
+    private static final List<Short> KEYS = SupportedApis.SINGLE_NODE.keys();
 
     private Splashdam splashdam;
     private String bootstrap;

@@ -122,7 +122,6 @@ class ConsumerProtocolAgainstKafkaTest {
                     base.offsetsRetentionMs(),
                     base.offsetsRetentionCheckIntervalMs(),
                     base.offsetsTopicPartitions(),
-                    base.offsetsTopicReplicationFactor(),
                     base.offsetsTopicSegmentBytes(),
                     consumer);
             ours = new GroupShard(

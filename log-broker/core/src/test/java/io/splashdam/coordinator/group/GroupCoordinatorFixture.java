@@ -135,7 +135,6 @@ public final class GroupCoordinatorFixture {
                 7L * 24 * 3_600_000,
                 600_000,
                 1,
-                1,
                 1 << 20,
                 consumerConfig());
     }

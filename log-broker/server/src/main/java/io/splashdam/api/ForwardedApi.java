@@ -1,0 +1,80 @@
+package io.splashdam.api;
+
+import io.splashdam.controller.Controller.Outcome;
+import io.splashdam.forward.ControllerClient;
+import io.splashdam.shaded.kafka.common.message.AddRaftVoterResponseData;
+import io.splashdam.shaded.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import io.splashdam.shaded.kafka.common.message.ApiMessageType;
+import io.splashdam.shaded.kafka.common.message.DescribeQuorumResponseData;
+import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
+import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData;
+import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData.PartitionResult;
+import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
+import io.splashdam.shaded.kafka.common.message.ListPartitionReassignmentsResponseData;
+import io.splashdam.shaded.kafka.common.message.RemoveRaftVoterResponseData;
+import io.splashdam.shaded.kafka.common.message.UnregisterBrokerResponseData;
+import io.splashdam.shaded.kafka.common.message.UnregisterControllerResponseData;
+import io.splashdam.shaded.kafka.common.message.UpdateFeaturesResponseData;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The APIs that a broker in a cluster passes to the active controller unchanged (KIP-590): ElectLeaders (key 43),
+ * AlterPartitionReassignments (45), ListPartitionReassignments (46), DescribeQuorum (55), UpdateFeatures (57),
+ * UnregisterBroker (64), AddRaftVoter (80), RemoveRaftVoter (81) and UnregisterController (94).
+ *
+ * <p>If no controller responds, the error is REQUEST_TIMED_OUT, as in Kafka. The change may still take effect.
+ */
+final class ForwardedApi implements RequestHandler<ApiMessage> {
+    static final List<Integer> KEYS = List.of(43, 45, 46, 55, 57, 64, 80, 81, 94);
+
+    private final ControllerClient controller;
+
+    ForwardedApi(Function<ByteBuffer, CompletableFuture<ByteBuffer>> forward) {
+        this.controller = new ControllerClient(forward);
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(ApiMessage request, RequestContext requestContext) {
+        return controller
+                .send(request, requestContext.version(), requestContext.clientId())
+                .exceptionally(failure -> failed(request, requestContext.version(), ControllerClient.outcomeOf(failure)));
+    }
+
+    private static ApiMessage failed(ApiMessage request, short version, Outcome outcome) {
+        short error = outcome.error().code();
+        String text = outcome.message();
+        return switch (ApiMessageType.fromApiKey(request.apiKey())) {
+            case ELECT_LEADERS -> failedElection((ElectLeadersRequestData) request, version, error, text);
+case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
+case LIST_PARTITION_REASSIGNMENTS -> new ListPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
+case DESCRIBE_QUORUM -> new DescribeQuorumResponseData().setErrorCode(error).setErrorMessage(text);
+case UPDATE_FEATURES -> new UpdateFeaturesResponseData().setErrorCode(error).setErrorMessage(text);
+case UNREGISTER_BROKER -> new UnregisterBrokerResponseData().setErrorCode(error).setErrorMessage(text);
+case ADD_RAFT_VOTER -> new AddRaftVoterResponseData().setErrorCode(error).setErrorMessage(text);
+case REMOVE_RAFT_VOTER -> new RemoveRaftVoterResponseData().setErrorCode(error).setErrorMessage(text);
+case UNREGISTER_CONTROLLER -> new UnregisterControllerResponseData().setErrorCode(error).setErrorMessage(text);
+
+            default -> throw new IllegalStateException("Expected a forwarded API, but got key " + request.apiKey());
+        };
+    }
+
+    /** Returns the error for each partition, because version 0 has no error code for the whole response. */
+    private static ApiMessage failedElection(ElectLeadersRequestData request, short version, short error, String text) {
+        ElectLeadersResponseData response = new ElectLeadersResponseData().setErrorCode(version == 0 ? 0 : error);
+        if (request.topicPartitions() == null) {
+            return response;
+        }
+        for (ElectLeadersRequestData.TopicPartitions topic : request.topicPartitions()) {
+            List<PartitionResult> partitions = topic.partitions().stream()
+                    .map(number -> new PartitionResult().setPartitionId(number).setErrorCode(error).setErrorMessage(text))
+                    .toList();
+            response.replicaElectionResults().add(new ReplicaElectionResult().setTopic(topic.topic()).setPartitionResult(partitions));
+        }
+        return response;
+    }
+}
