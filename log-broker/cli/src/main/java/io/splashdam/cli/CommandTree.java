@@ -3,6 +3,7 @@ package io.splashdam.cli;
 import io.splashdam.cli.apply.ApplyCommand;
 import io.splashdam.cli.backup.BackupCommand;
 import io.splashdam.cli.backup.RestoreCommand;
+import io.splashdam.cli.cluster.ClusterCommand;
 import io.splashdam.cli.completion.CompletionCommand;
 import io.splashdam.cli.configs.ConfigsCommand;
 import io.splashdam.cli.doctor.DoctorCommand;
@@ -74,6 +75,7 @@ final class CommandTree {
     private static Map<String, Function<Terminal, Object>> commands() {
         var commands = new LinkedHashMap<String, Function<Terminal, Object>>();
         commands.put("broker", BrokerCommand::new);
+        commands.put("cluster", ClusterCommand::new);
         commands.put("topics", TopicsCommand::new);
         commands.put("produce", ProduceCommand::new);
         commands.put("consume", ConsumeCommand::new);

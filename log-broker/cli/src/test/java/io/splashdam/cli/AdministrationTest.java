@@ -29,6 +29,16 @@ class AdministrationTest {
     }
 
     @Test
+    void clusterShowsASingleNodeAsItsOwnController() throws Exception {
+        JsonNode status = broker.json("cluster");
+
+        assertThat(status.get("problems")).isEmpty();
+        assertThat(status.at("/brokers/0/state").asText()).isEqualTo("online");
+        assertThat(status.at("/quorum/leader").asInt()).isEqualTo(1);
+        assertThat(broker.run("cluster").out()).contains(", healthy", "controller  node 1", "0 offline");
+    }
+
+    @Test
     void offsetsShowBothEndsOrOneTime() throws Exception {
         broker.run("topics --create --topic ends --partitions 2");
         broker.withInput("1\n2\n3\n", "produce --topic ends --partition 1");

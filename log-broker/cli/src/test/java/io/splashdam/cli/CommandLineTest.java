@@ -22,7 +22,7 @@ class CommandLineTest {
                 "offsets",
                 "configs",
                 "delete-records",
-                "log-dirs",
+                "log-dirs", "cluster",
                 "doctor",
                 "apply",
                 "backup",
@@ -93,7 +93,7 @@ class CommandLineTest {
                 "configs --describe --topic a --broker 1",
                 "configs --describe --entity-type users",
                 "configs --describe --entity-type topics --entity-default",
-                "log-dirs --brokers one",
+                "log-dirs --brokers one", "cluster --timeout-ms 0", "topics --alter --topic t --partitions 2 --replication-factor 3",
                 "completion",
                 "completion fish",
                 "dump-log",
@@ -134,7 +134,7 @@ class CommandLineTest {
                 "offsets --topic a",
                 "configs --describe --topic a",
                 "delete-records --topic a --before-offset 1",
-                "log-dirs --describe",
+                "log-dirs --describe", "cluster",
             })
     void unreachableBrokerReturnsFourImmediately(String commandLine) {
         var run = CommandRun.of((commandLine + " --bootstrap-server " + NOBODY).split(" "));

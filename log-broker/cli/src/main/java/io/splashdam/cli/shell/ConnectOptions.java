@@ -124,12 +124,17 @@ public final class ConnectOptions {
      * address.
      */
     public Admin admin(int timeoutMs) {
+        return admin(timeoutMs, timeoutMs);
+    }
+
+    /** Returns an admin client that tries another broker if a request takes longer than {@code requestTimeoutMs}. */
+    public Admin admin(int timeoutMs, int requestTimeoutMs) {
         requireListener();
         return Admin.create(clientConfig(Map.of(
                 "default.api.timeout.ms",
                 timeoutMs,
                 "request.timeout.ms",
-                timeoutMs,
+                requestTimeoutMs,
                 "reconnect.backoff.max.ms",
                 500,
                 "enable.metrics.push",

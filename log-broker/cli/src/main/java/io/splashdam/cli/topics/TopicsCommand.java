@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam topics --create --topic orders --partitions 6",
+            "  splashdam topics --create --topic payments --replication-factor 3",
             "  splashdam topics --create --topic clicks --config durability=os --if-not-exists",
             "  splashdam topics --list",
             "  splashdam topics --describe --topic 'orders.*' -o json",
@@ -137,6 +138,9 @@ public final class TopicsCommand implements Callable<Integer> {
         }
         if (!action.create && !configs.isEmpty()) {
             throw CommandFailure.usage("--config can only be used with --create", "use `splashdam configs` instead");
+        }
+        if (!action.create && replicationFactor != null) {
+            throw CommandFailure.usage("--replication-factor can only be used with --create", "kafka-reassign-partitions changes the replicas of a topic");
         }
         if (partitions != null && partitions < 1) {
             throw CommandFailure.usage("--partitions " + partitions + " is too small", "it must be at least 1");
