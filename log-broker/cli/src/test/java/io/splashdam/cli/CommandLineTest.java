@@ -22,7 +22,8 @@ class CommandLineTest {
                 "offsets",
                 "configs",
                 "delete-records",
-                "log-dirs", "cluster",
+                "log-dirs",
+                "cluster",
                 "doctor",
                 "apply",
                 "backup",
@@ -93,7 +94,9 @@ class CommandLineTest {
                 "configs --describe --topic a --broker 1",
                 "configs --describe --entity-type users",
                 "configs --describe --entity-type topics --entity-default",
-                "log-dirs --brokers one", "cluster --timeout-ms 0", "topics --alter --topic t --partitions 2 --replication-factor 3",
+                "log-dirs --brokers one",
+                "cluster --timeout-ms 0",
+                "topics --alter --topic t --partitions 2 --replication-factor 3",
                 "completion",
                 "completion fish",
                 "dump-log",
@@ -134,7 +137,8 @@ class CommandLineTest {
                 "offsets --topic a",
                 "configs --describe --topic a",
                 "delete-records --topic a --before-offset 1",
-                "log-dirs --describe", "cluster",
+                "log-dirs --describe",
+                "cluster",
             })
     void unreachableBrokerReturnsFourImmediately(String commandLine) {
         var run = CommandRun.of((commandLine + " --bootstrap-server " + NOBODY).split(" "));

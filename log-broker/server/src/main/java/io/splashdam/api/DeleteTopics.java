@@ -107,7 +107,9 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     "The provided topic name maps to an ID that was already supplied.");
         }
         // In a cluster, this broker's image may be behind, so the controller has to look up the name.
-        CompletionStage<Outcome> deletion = name == null ? context.topics().delete(TopicIds.fromWire(wanted.topicId())) : context.topics().delete(name);
+        CompletionStage<Outcome> deletion = name == null
+                ? context.topics().delete(TopicIds.fromWire(wanted.topicId()))
+                : context.topics().delete(name);
         return deletion.thenApply(outcome -> result(wanted, outcome.isDone() ? outcome.topic() : topic, outcome));
     }
 

@@ -40,10 +40,18 @@ final class DescribeCluster implements RequestHandler<DescribeClusterRequestData
             response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
         }
         ListenerView view = ListenerView.of(context);
-        response.setClusterId(view.image().clusterId()).setControllerId(view.controllerId()).setEndpointType(BROKERS);
+        response.setClusterId(view.image().clusterId())
+                .setControllerId(view.controllerId())
+                .setEndpointType(BROKERS);
         for (ListenerView.ListedBroker broker : view.brokers(request.includeFencedBrokers())) {
             Node node = broker.node();
-            response.brokers().add(new DescribeClusterBroker().setBrokerId(node.id()).setHost(node.host()).setPort(node.port()).setRack(broker.rack()).setIsFenced(broker.isFenced()));
+            response.brokers()
+                    .add(new DescribeClusterBroker()
+                            .setBrokerId(node.id())
+                            .setHost(node.host())
+                            .setPort(node.port())
+                            .setRack(broker.rack())
+                            .setIsFenced(broker.isFenced()));
         }
         return Futures.completed(response);
     }

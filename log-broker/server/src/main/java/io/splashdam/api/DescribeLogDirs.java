@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
-    // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has one.
+    // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has
+    // one.
     private static final long NO_LAG = 0;
 
     private static final Logger log = LoggerFactory.getLogger(DescribeLogDirs.class);
@@ -80,8 +81,8 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
             described.partitions().add(described(partition));
         }
         if (!described.partitions().isEmpty()) {
- to.topics().add(described);
-}
+            to.topics().add(described);
+        }
     }
 
     /** Adds the requested partitions of a topic. As in Kafka, partitions without a local replica are left out. */

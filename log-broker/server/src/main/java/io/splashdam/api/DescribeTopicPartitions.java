@@ -137,7 +137,9 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
                     .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
             for (int number = first; number < end; number++) {
                 PartitionImage partition = view.image().partition(topic, number);
-                described.partitions().add(new DescribeTopicPartitionsResponsePartition()
+                described
+                        .partitions()
+                        .add(new DescribeTopicPartitionsResponsePartition()
                                 .setPartitionIndex(number)
                                 .setLeaderId(view.leaderOf(partition))
                                 .setLeaderEpoch(partition.leaderEpoch())

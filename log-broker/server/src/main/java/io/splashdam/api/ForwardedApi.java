@@ -42,7 +42,8 @@ final class ForwardedApi implements RequestHandler<ApiMessage> {
     public CompletionStage<? extends ApiMessage> handle(ApiMessage request, RequestContext requestContext) {
         return controller
                 .send(request, requestContext.version(), requestContext.clientId())
-                .exceptionally(failure -> failed(request, requestContext.version(), ControllerClient.outcomeOf(failure)));
+                .exceptionally(
+                        failure -> failed(request, requestContext.version(), ControllerClient.outcomeOf(failure)));
     }
 
     private static ApiMessage failed(ApiMessage request, short version, Outcome outcome) {
@@ -50,14 +51,24 @@ final class ForwardedApi implements RequestHandler<ApiMessage> {
         String text = outcome.message();
         return switch (ApiMessageType.fromApiKey(request.apiKey())) {
             case ELECT_LEADERS -> failedElection((ElectLeadersRequestData) request, version, error, text);
-case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
-case LIST_PARTITION_REASSIGNMENTS -> new ListPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
-case DESCRIBE_QUORUM -> new DescribeQuorumResponseData().setErrorCode(error).setErrorMessage(text);
-case UPDATE_FEATURES -> new UpdateFeaturesResponseData().setErrorCode(error).setErrorMessage(text);
-case UNREGISTER_BROKER -> new UnregisterBrokerResponseData().setErrorCode(error).setErrorMessage(text);
-case ADD_RAFT_VOTER -> new AddRaftVoterResponseData().setErrorCode(error).setErrorMessage(text);
-case REMOVE_RAFT_VOTER -> new RemoveRaftVoterResponseData().setErrorCode(error).setErrorMessage(text);
-case UNREGISTER_CONTROLLER -> new UnregisterControllerResponseData().setErrorCode(error).setErrorMessage(text);
+            case ALTER_PARTITION_REASSIGNMENTS ->
+                new AlterPartitionReassignmentsResponseData()
+                        .setErrorCode(error)
+                        .setErrorMessage(text);
+            case LIST_PARTITION_REASSIGNMENTS ->
+                new ListPartitionReassignmentsResponseData().setErrorCode(error).setErrorMessage(text);
+            case DESCRIBE_QUORUM ->
+                new DescribeQuorumResponseData().setErrorCode(error).setErrorMessage(text);
+            case UPDATE_FEATURES ->
+                new UpdateFeaturesResponseData().setErrorCode(error).setErrorMessage(text);
+            case UNREGISTER_BROKER ->
+                new UnregisterBrokerResponseData().setErrorCode(error).setErrorMessage(text);
+            case ADD_RAFT_VOTER ->
+                new AddRaftVoterResponseData().setErrorCode(error).setErrorMessage(text);
+            case REMOVE_RAFT_VOTER ->
+                new RemoveRaftVoterResponseData().setErrorCode(error).setErrorMessage(text);
+            case UNREGISTER_CONTROLLER ->
+                new UnregisterControllerResponseData().setErrorCode(error).setErrorMessage(text);
 
             default -> throw new IllegalStateException("Expected a forwarded API, but got key " + request.apiKey());
         };
@@ -71,9 +82,13 @@ case UNREGISTER_CONTROLLER -> new UnregisterControllerResponseData().setErrorCod
         }
         for (ElectLeadersRequestData.TopicPartitions topic : request.topicPartitions()) {
             List<PartitionResult> partitions = topic.partitions().stream()
-                    .map(number -> new PartitionResult().setPartitionId(number).setErrorCode(error).setErrorMessage(text))
+                    .map(number -> new PartitionResult()
+                            .setPartitionId(number)
+                            .setErrorCode(error)
+                            .setErrorMessage(text))
                     .toList();
-            response.replicaElectionResults().add(new ReplicaElectionResult().setTopic(topic.topic()).setPartitionResult(partitions));
+            response.replicaElectionResults()
+                    .add(new ReplicaElectionResult().setTopic(topic.topic()).setPartitionResult(partitions));
         }
         return response;
     }

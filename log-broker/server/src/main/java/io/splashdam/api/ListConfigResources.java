@@ -60,7 +60,9 @@ final class ListConfigResources implements RequestHandler<ListConfigResourcesReq
                 names.sort(null);
                 return names;
             case ConfigResources.BROKER, ConfigResources.BROKER_LOGGER:
-                return ListenerView.of(context).brokers(true).stream().map(broker -> String.valueOf(broker.node().id())).toList();
+                return ListenerView.of(context).brokers(true).stream()
+                        .map(broker -> String.valueOf(broker.node().id()))
+                        .toList();
             case ConfigResources.GROUP:
                 return context.image().get().configuredGroups().stream()
                         .sorted()

@@ -127,11 +127,17 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
     }
 
     private static MetadataResponseData cluster(ListenerView view) {
-        MetadataResponseData response =
-                new MetadataResponseData().setClusterId(view.image().clusterId()).setControllerId(view.controllerId());
+        MetadataResponseData response = new MetadataResponseData()
+                .setClusterId(view.image().clusterId())
+                .setControllerId(view.controllerId());
         for (ListenerView.ListedBroker broker : view.brokers(false)) {
             Node node = broker.node();
-            response.brokers().add(new MetadataResponseBroker().setNodeId(node.id()).setHost(node.host()).setPort(node.port()).setRack(broker.rack()));
+            response.brokers()
+                    .add(new MetadataResponseBroker()
+                            .setNodeId(node.id())
+                            .setHost(node.host())
+                            .setPort(node.port())
+                            .setRack(broker.rack()));
         }
         return response;
     }
@@ -166,9 +172,11 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
                 .completeOnTimeout(ErrorCode.LEADER_NOT_AVAILABLE, MAX_CREATION_WAIT_MS, TimeUnit.MILLISECONDS);
     }
 
-    private static MetadataResponseTopic describe(ListenerView view, WantedTopic wanted, ErrorCode errorIfMissing, short version) {
+    private static MetadataResponseTopic describe(
+            ListenerView view, WantedTopic wanted, ErrorCode errorIfMissing, short version) {
         String name = wanted.name();
-        TopicImage topic = name == null ? view.image().topic(wanted.id()) : view.image().topic(name);
+        TopicImage topic =
+                name == null ? view.image().topic(wanted.id()) : view.image().topic(name);
         return topic == null
                 ? unknown(name, errorIfMissing).setTopicId(TopicIds.toWire(wanted.id()))
                 : TopicMetadata.of(view, topic, version);

@@ -37,7 +37,8 @@ final class TopicMetadata {
                 .setIsrNodes(partition.isr())
                 .setOfflineReplicas(offline);
         if (version < FIRST_WITH_OFFLINE_BROKERS && !offline.isEmpty()) {
-            described.setErrorCode(ErrorCode.REPLICA_NOT_AVAILABLE.code())
+            described
+                    .setErrorCode(ErrorCode.REPLICA_NOT_AVAILABLE.code())
                     .setReplicaNodes(view.online(partition.replicas()))
                     .setIsrNodes(view.online(partition.isr()));
         }

@@ -64,7 +64,10 @@ public final class ApiVersionsResponse {
             int min = feature == null ? 0 : Math.min(level, feature.minLevel());
             int max = feature == null ? level : Math.max(level, feature.maxLevel());
             if (min > 0 || version >= FIRST_WITH_LEVEL_0) {
-                features.add(new SupportedFeatureKey().setName(finalized.getKey()).setMinVersion((short) min).setMaxVersion((short) max));
+                features.add(new SupportedFeatureKey()
+                        .setName(finalized.getKey())
+                        .setMinVersion((short) min)
+                        .setMaxVersion((short) max));
             }
         }
         return features;
@@ -75,7 +78,10 @@ public final class ApiVersionsResponse {
         for (Map.Entry<String, Integer> finalized : finalizedLevels(image).entrySet()) {
             short level = finalized.getValue().shortValue();
             if (level > 0) {
-                features.add(new FinalizedFeatureKey().setName(finalized.getKey()).setMinVersionLevel(level).setMaxVersionLevel(level));
+                features.add(new FinalizedFeatureKey()
+                        .setName(finalized.getKey())
+                        .setMinVersionLevel(level)
+                        .setMaxVersionLevel(level));
             }
         }
         return features;

@@ -64,6 +64,8 @@ public enum Feature {
         if (this == TRANSACTION_VERSION) {
             return (short) image.features().transactionVersion();
         }
-        return image.isCluster() ? image.features().levels().getOrDefault(key, 0).shortValue() : maxLevel;
+        return image.isCluster()
+                ? image.features().levels().getOrDefault(key, 0).shortValue()
+                : maxLevel;
     }
 }

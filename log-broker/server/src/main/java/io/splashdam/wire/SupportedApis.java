@@ -24,7 +24,7 @@ public final class SupportedApis {
     private final Set<KafkaApi> apis = EnumSet.noneOf(KafkaApi.class);
 
     private SupportedApis(boolean isCluster) {
-        for (KafkaApi  api : KafkaApi.values()) {
+        for (KafkaApi api : KafkaApi.values()) {
             if (isCluster || !api.requiresCluster()) {
                 apis.add(api);
             }

@@ -54,7 +54,8 @@ final class ClusterAdmin {
     }
 
     private List<PartitionRow> partitions() {
-        Set<String> names = KafkaFailures.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics", bootstrap);
+        Set<String> names = KafkaFailures.await(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics", bootstrap);
         List<PartitionRow> rows = new ArrayList<>();
         new TreeMap<>(admin.describeTopics(names).topicNameValues()).forEach((name, description) -> {
             boolean isDeleted = failureOf(description) instanceof UnknownTopicOrPartitionException;
@@ -68,7 +69,13 @@ final class ClusterAdmin {
 
     private static PartitionRow row(String topic, TopicPartitionInfo partition) {
         Node leader = partition.leader();
-        return new PartitionRow(topic, partition.partition(), leader == null ? -1 : leader.id(), ids(partition.replicas()), ids(partition.isr()), ids(partition.elr()));
+        return new PartitionRow(
+                topic,
+                partition.partition(),
+                leader == null ? -1 : leader.id(),
+                ids(partition.replicas()),
+                ids(partition.isr()),
+                ids(partition.elr()));
     }
 
     private static List<Integer> ids(@Nullable List<Node> nodes) {
@@ -85,7 +92,9 @@ final class ClusterAdmin {
                 node.rack(),
                 state.join(),
                 partitions.stream().filter(p -> p.leader() == node.id()).count(),
-                partitions.stream().filter(p -> p.replicas().contains(node.id())).count())));
+                partitions.stream()
+                        .filter(p -> p.replicas().contains(node.id()))
+                        .count())));
         return rows;
     }
 
@@ -94,7 +103,8 @@ final class ClusterAdmin {
         if (node.isFenced()) {
             return CompletableFuture.completedFuture(ClusterStatus.FENCED);
         }
-        return admin.describeFeatures(new DescribeFeaturesOptions().nodeId(node.id()).timeoutMs(requestTimeoutMs))
+        return admin.describeFeatures(
+                        new DescribeFeaturesOptions().nodeId(node.id()).timeoutMs(requestTimeoutMs))
                 .featureMetadata()
                 .toCompletionStage()
                 .handle((features, failure) -> failure == null ? ClusterStatus.ONLINE : ClusterStatus.UNREACHABLE)
@@ -102,7 +112,9 @@ final class ClusterAdmin {
     }
 
     private QuorumStatus quorum() {
-        KafkaFuture<QuorumInfo> quorum = admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(requestTimeoutMs)).quorumInfo();
+        KafkaFuture<QuorumInfo> quorum = admin.describeMetadataQuorum(
+                        new DescribeMetadataQuorumOptions().timeoutMs(requestTimeoutMs))
+                .quorumInfo();
         Throwable failure = failureOf(quorum);
         if (failure == null) {
             return QuorumStatus.of(KafkaFailures.await(quorum, "describing the quorum", bootstrap));

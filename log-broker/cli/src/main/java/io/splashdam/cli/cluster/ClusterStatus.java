@@ -34,9 +34,11 @@ record ClusterStatus(
     record BrokerRow(int id, String address, @Nullable String rack, String state, long leaders, long replicas) {}
 
     /** A partition. {@code leader} is -1 if it has none; {@code elr} are the eligible leader replicas (KIP-966). */
-    record PartitionRow(String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr, List<Integer> elr) {}
+    record PartitionRow(
+            String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr, List<Integer> elr) {}
 
-    static ClusterStatus of(String clusterId, List<BrokerRow> brokers, QuorumStatus quorum, List<PartitionRow> partitions) {
+    static ClusterStatus of(
+            String clusterId, List<BrokerRow> brokers, QuorumStatus quorum, List<PartitionRow> partitions) {
         List<String> problems = new ArrayList<>(quorum.problems());
         Set<Integer> online = new HashSet<>();
         for (BrokerRow broker : brokers) {
@@ -46,7 +48,8 @@ record ClusterStatus(
                 problems.add("broker " + broker.id() + " is " + broker.state());
             }
         }
-        List<PartitionRow> offline = partitions.stream().filter(p -> !online.contains(p.leader())).toList();
+        List<PartitionRow> offline =
+                partitions.stream().filter(p -> !online.contains(p.leader())).toList();
         List<PartitionRow> underReplicated = partitions.stream()
                 .filter(p -> online.contains(p.leader()))
                 .filter(p -> p.isr().size() < p.replicas().size() || !online.containsAll(p.isr()))

@@ -21,9 +21,14 @@ final class ClusterTables {
     }
 
     void print(ClusterStatus status) {
-        out.println("cluster     " + status.clusterId() + (status.problems().isEmpty() ? ", healthy" : ", not healthy"));
+        out.println(
+                "cluster     " + status.clusterId() + (status.problems().isEmpty() ? ", healthy" : ", not healthy"));
         out.println("controller  " + controller(status.quorum()));
-        out.printf("partitions  %d, %d under-replicated, %d offline%n", status.partitionCount(), status.underReplicated().size(), status.offline().size());
+        out.printf(
+                "partitions  %d, %d under-replicated, %d offline%n",
+                status.partitionCount(),
+                status.underReplicated().size(),
+                status.offline().size());
         printBrokers(status.brokers());
         printQuorum(status.quorum());
         printPartitions(status);
@@ -31,8 +36,10 @@ final class ClusterTables {
 
     private static String controller(QuorumStatus quorum) {
         return switch (quorum.state()) {
-            case QuorumStatus.AVAILABLE -> "node " + quorum.leader() + ", epoch " + quorum.epoch() + ", high watermark " + quorum.highWatermark();
-            case QuorumStatus.UNAVAILABLE -> "none; leaders and topics cannot change until a majority of the voters is running";
+            case QuorumStatus.AVAILABLE ->
+                "node " + quorum.leader() + ", epoch " + quorum.epoch() + ", high watermark " + quorum.highWatermark();
+            case QuorumStatus.UNAVAILABLE ->
+                "none; leaders and topics cannot change until a majority of the voters is running";
             default -> "unknown; the cluster does not describe its quorum to this client";
         };
     }
@@ -56,7 +63,14 @@ final class ClusterTables {
         for (int i = 0; i < Math.min(all.size(), MAX_PARTITION_ROWS); i++) {
             PartitionRow p = all.get(i);
             String state = i < status.offline().size() ? "offline" : "under-replicated";
-            table.row(p.topic(), p.partition(), state, p.leader() < 0 ? "none" : p.leader(), joined(p.replicas()), joined(p.isr()), joined(p.elr()));
+            table.row(
+                    p.topic(),
+                    p.partition(),
+                    state,
+                    p.leader() < 0 ? "none" : p.leader(),
+                    joined(p.replicas()),
+                    joined(p.isr()),
+                    joined(p.elr()));
         }
         printTable(table);
         if (all.size() > MAX_PARTITION_ROWS) {

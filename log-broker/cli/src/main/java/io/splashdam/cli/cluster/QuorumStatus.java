@@ -37,7 +37,11 @@ record QuorumStatus(String state, int leader, long epoch, long highWatermark, Li
      * @param lag the number of records that it lacks, or null if it has not fetched from this leader
      * @param lagMs the time since it last had all records, or null if that is not known
      */
-    record Member(int id, String role, @Nullable Long lag, @Nullable Long lagMs) {
+    record Member(
+            int id,
+            String role,
+            @Nullable Long lag,
+            @Nullable Long lagMs) {
         private boolean isBehind() {
             return lag == null || (lagMs == null ? lag > 0 : lagMs > MAX_LAG_MS);
         }
@@ -49,7 +53,8 @@ record QuorumStatus(String state, int leader, long epoch, long highWatermark, Li
 
     static QuorumStatus of(QuorumInfo quorum) {
         // While a voter is being replaced or removed, its id can occur twice, and the leader can be an observer.
-        List<ReplicaState> all = Stream.concat(quorum.voters().stream(), quorum.observers().stream()).toList();
+        List<ReplicaState> all = Stream.concat(quorum.voters().stream(), quorum.observers().stream())
+                .toList();
         ReplicaState leader = all.stream()
                 .filter(replica -> replica.replicaId() == quorum.leaderId())
                 .max(Comparator.comparingLong(ReplicaState::logEndOffset))

@@ -140,7 +140,9 @@ public final class TopicsCommand implements Callable<Integer> {
             throw CommandFailure.usage("--config can only be used with --create", "use `splashdam configs` instead");
         }
         if (!action.create && replicationFactor != null) {
-            throw CommandFailure.usage("--replication-factor can only be used with --create", "kafka-reassign-partitions changes the replicas of a topic");
+            throw CommandFailure.usage(
+                    "--replication-factor can only be used with --create",
+                    "kafka-reassign-partitions changes the replicas of a topic");
         }
         if (partitions != null && partitions < 1) {
             throw CommandFailure.usage("--partitions " + partitions + " is too small", "it must be at least 1");

@@ -1,0 +1,67 @@
+package io.splashdam.cli.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.cli.failover.NodeProcess.Roles;
+import org.apache.kafka.common.ElectionType;
+import org.junit.jupiter.api.Test;
+
+/** Brokers of Apache Kafka and of Splashdam replicate the same partitions. */
+class MixedClusterTest extends ClusterFixture {
+    /** Each of the four brokers can become a coordinator. */
+    private static final String[] FOUR_REPLICAS = {
+        "offsets.topic.replication.factor=4", "transaction.state.log.replication.factor=4"
+    };
+
+    @Test
+    void splashdamJoinsKafka() throws Exception {
+        runRounds(Product.KAFKA, Product.SPLASHDAM);
+    }
+
+    @Test
+    void kafkaJoinsSplashdam() throws Exception {
+        runRounds(Product.SPLASHDAM, Product.KAFKA);
+    }
+
+    private void runRounds(Product quorum, Product joining) throws Exception {
+        cluster.add(3, quorum, Roles.BOTH, FOUR_REPLICAS).start();
+        cluster.add(1, joining, Roles.BROKER, FOUR_REPLICAS).start();
+        startLoad();
+
+        new FaultRounds(cluster, load, SEED).run(ROUNDS);
+
+        load.stopAndVerify();
+        assertThat(output("cluster")).contains(", healthy", "observer");
+    }
+
+    @Test
+    void allBrokersAreReplacedAndBack() throws Exception {
+        cluster.add(3, Product.KAFKA, Roles.BROKER)
+                .add(1, Product.KAFKA, Roles.CONTROLLER)
+                .start();
+        assertThat(output("cluster")).contains(", healthy", "controller  node 4");
+        startLoad();
+
+        replaceBrokersBy(Product.SPLASHDAM);
+        replaceBrokersBy(Product.KAFKA);
+
+        load.stopAndVerify();
+    }
+
+    /** Each new broker has the id and address of the old one, and copies its replicas from the others. */
+    private void replaceBrokersBy(Product product) throws Exception {
+        for (NodeProcess node : cluster.brokers()) {
+            load.takeLongestGapMs();
+            node.stop();
+            node.reinstall(product);
+            cluster.start();
+            Eventually.get(
+                    node + " leads",
+                    () -> cluster.admin()
+                            .electLeaders(ElectionType.PREFERRED, null)
+                            .all());
+            load.awaitProgress();
+            System.out.printf("replaced by %s: gap %d ms%n", node, load.takeLongestGapMs());
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.splashdam.cli.failover;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.utils.Utils;
+
+/** A node that keeps its id, ports, data directory and log file while its processes come and go. Used by the test's thread. */
+final class NodeProcess {
+    /** Ports are below the ephemeral range, so that no client takes the port of a node that is down. */
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(12_000 + (int) (ProcessHandle.current().pid() % 60) * 300);
+
+    /** The values of {@code process.roles}. */
+    enum Roles {
+        BROKER,
+        CONTROLLER,
+        BOTH
+    }
+
+    private final ProcessCluster cluster;
+    private final int id;
+    private final Roles roles;
+    private final List<String> settings;
+    private final int port = freePort();
+    private final int controllerPort = freePort();
+    private Product product;
+    private Process process;
+    private int logCharsAtStart;
+    private boolean isUp;
+
+    NodeProcess(ProcessCluster cluster, int id, Product product, Roles roles, List<String> settings) {
+        this.cluster = cluster;
+        this.id = id;
+        this.product = product;
+        this.roles = roles;
+        this.settings = settings;
+    }
+
+    /** Starts a process, without waiting for it: a voter only gets ready together with others. */
+    void launch() throws Exception {
+        logCharsAtStart = log().length();
+        process = new ProcessBuilder(product.command(this, cluster))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
+                .start();
+        isUp = true;
+    }
+
+    void awaitReady() {
+        Eventually.holds(this + " is ready", () -> {
+            requireAlive();
+            assertThat(log().indexOf(product.readyLine, logCharsAtStart)).isNotNegative();
+        });
+    }
+
+    void requireAlive() {
+        if (!process.isAlive()) {
+            throw new IllegalStateException("Expected " + this + " to run, but it has exited; see " + logFile());
+        }
+    }
+
+    /** Sends SIGKILL. The result completes when the process has ended. */
+    CompletableFuture<?> kill() {
+        isUp = false;
+        return process == null
+                ? CompletableFuture.completedFuture(null)
+                : process.destroyForcibly().onExit();
+    }
+
+    /** Sends SIGTERM, and waits for the end of the controlled shutdown. */
+    void stop() throws InterruptedException {
+        isUp = false;
+        process.destroy();
+        assertThat(process.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .as("%s stops", this)
+                .isTrue();
+    }
+
+    void pause() throws Exception {
+        isUp = false;
+        signal("STOP");
+    }
+
+    void resume() throws Exception {
+        signal("CONT");
+        isUp = true;
+    }
+
+    private void signal(String name) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    /** Gives the stopped node an empty disk, for the same program or another one. */
+    void reinstall(Product next) throws IOException {
+        Files.move(
+                data(),
+                Files.createTempDirectory(cluster.directory(), id + "-replaced-")
+                        .resolve("data"));
+        product = next;
+    }
+
+    /** Returns this broker's own view of all topics. Kafka's clients would choose a broker themselves. */
+    MetadataResponse metadata() throws IOException {
+        MetadataRequest request = MetadataRequest.Builder.allTopics().build();
+        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "test", 1);
+        byte[] bytes = Utils.toArray(request.serializeWithHeader(header));
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.setSoTimeout(5_000);
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(4 + bytes.length)
+                            .putInt(bytes.length)
+                            .put(bytes)
+                            .array());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            return (MetadataResponse)
+                    AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header);
+        }
+    }
+
+    int id() {
+        return id;
+    }
+
+    /** Returns false if the test has killed, stopped or paused the node. */
+    boolean isUp() {
+        return isUp;
+    }
+
+    boolean isBroker() {
+        return roles != Roles.CONTROLLER;
+    }
+
+    boolean isVoter() {
+        return roles != Roles.BROKER;
+    }
+
+    List<String> settings() {
+        return settings;
+    }
+
+    String address() {
+        return "127.0.0.1:" + port;
+    }
+
+    String controllerAddress() {
+        return "127.0.0.1:" + controllerPort;
+    }
+
+    Path data() {
+        return cluster.directory().resolve(id + "-data");
+    }
+
+    Path directoryOf(TopicPartition partition) {
+        return data().resolve(product.partitionsDirectory).resolve(partition.toString());
+    }
+
+    private Path logFile() {
+        return cluster.directory().resolve(id + ".log");
+    }
+
+    private String log() throws IOException {
+        return Files.exists(logFile()) ? Files.readString(logFile(), ISO_8859_1) : "";
+    }
+
+    private static int freePort() {
+        try (ServerSocket socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
+            return socket.getLocalPort();
+        } catch (IOException taken) {
+            return freePort();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "node " + id + " (" + product + ")";
+    }
+}
