@@ -50,6 +50,7 @@
 
     <kafka.version>4.4.0</kafka.version>
     <kafka.relocated.version>4.4.0-1</kafka.relocated.version>
+    <kafka.quorum.relocated.version>4.4.0-1</kafka.quorum.relocated.version>
     <kafka.tools.version>4.3.1</kafka.tools.version>
     <kafka.clients.3.version>3.9.1</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
@@ -121,7 +122,7 @@
 
   <repositories>
     <repository>
-      <!-- One artifact, which comes with the checkout: log-broker/kafka-relocated/README.md. -->
+      <!-- Two artifacts, which come with the checkout: log-broker/kafka-relocated/README.md. -->
       <id>checkout</id>
       <url>file:///${maven.multiModuleProjectDirectory}/log-broker/kafka-relocated/repository</url>
       <snapshots><enabled>false</enabled></snapshots>
@@ -137,6 +138,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kafka-codec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-quorum-kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-state-store</artifactId><version>${project.version}</version></dependency>
@@ -146,6 +148,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>io.splashdam.build</groupId><artifactId>kafka-relocated</artifactId><version>${kafka.relocated.version}</version></dependency>
+      <dependency><groupId>io.splashdam.build</groupId><artifactId>kafka-quorum-relocated</artifactId><version>${kafka.quorum.relocated.version}</version></dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version>
         <exclusions><!-- ours are newer, and there must be one of each native library in a JVM -->

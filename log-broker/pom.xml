@@ -13,6 +13,7 @@
     <module>core</module>
     <module>kafka-codec</module>
     <module>server</module>
+    <module>quorum-kafka</module>
     <module>cli</module>
     <module>junit</module>
     <module>junit-spring</module>

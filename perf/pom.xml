@@ -37,7 +37,7 @@
             <goals><goal>build-classpath</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- The jar of kafka-codec contains these classes. -->
+              <!-- The jars of kafka-codec and quorum-kafka contain these classes. -->
               <excludeGroupIds>io.splashdam.build</excludeGroupIds>
               <outputFile>${project.build.directory}/classpath</outputFile>
             </configuration>

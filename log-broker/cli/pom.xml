@@ -12,6 +12,7 @@
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-quorum-kafka</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -29,7 +29,7 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory><scope>runtime</scope>
       <useProjectArtifact>false</useProjectArtifact>
-      <!-- The jar of kafka-codec contains these classes. -->
+      <!-- The jars of kafka-codec and quorum-kafka contain these classes. -->
       <excludes><exclude>io.splashdam.build:*</exclude></excludes>
     </dependencySet>
   </dependencySets>

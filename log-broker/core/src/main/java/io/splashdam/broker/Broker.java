@@ -18,6 +18,7 @@ import io.splashdam.local.LocalClient;
 import io.splashdam.local.TransactionalProducers;
 import io.splashdam.log.LogDirectoryConfig;
 import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.log.disk.DirectoryUnusableException;
 import io.splashdam.log.disk.Disk;
 import io.splashdam.log.recovery.RecoveryReport;
 import io.splashdam.observe.Metrics;
@@ -31,6 +32,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -155,7 +157,7 @@ public final class Broker implements AutoCloseable {
 
     /**
      * Starts a broker whose data is on {@code disk}. Reads the metadata, recovers the logs, and returns when all
-     * partitions can be read and written.
+     * partitions can be read and written. If the settings describe a cluster, it first waits for the controllers.
      *
      * @param random creates the ids of topics and of the data directory
      * @throws IOException if the data directory is in use, not writable, damaged, or written by a newer version. The
@@ -164,7 +166,10 @@ public final class Broker implements AutoCloseable {
     public static Broker start(
             BrokerConfig config, Disk disk, Threads threads, InstantSource clock, RandomGenerator random)
             throws IOException {
-        return start(config, disk, threads, clock, random, null);
+        ControlPlane controlPlane = config.cluster() == null
+                ? null
+                : ControlPlaneFactory.load().open(config, disk, clock, new CompletableFuture<>());
+        return start(config, disk, threads, clock, random, controlPlane);
     }
 
     /**
@@ -180,6 +185,10 @@ public final class Broker implements AutoCloseable {
             RandomGenerator random,
             @Nullable ControlPlane controlPlane)
             throws IOException {
+        if (controlPlane == null && disk.exists(ControlPlaneFactory.DIRECTORY)) {
+            throw new DirectoryUnusableException("data=" + disk + " belongs to a node of a cluster, which cannot run"
+                    + " alone: add --quorum or --join as before, or choose another directory");
+        }
         Deque<AutoCloseable> toClose = new ArrayDeque<>();
         try {
             return new Broker(config, disk, threads, clock, random, controlPlane, toClose);

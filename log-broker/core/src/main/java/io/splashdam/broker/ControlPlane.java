@@ -69,6 +69,15 @@ public interface ControlPlane extends IsrChannel, AutoCloseable {
     /** Records that all logs are on the disk, so that the broker remains an eligible leader at its next start (KIP-966). */
     void markCleanShutdown() throws IOException;
 
+    /** Returns whether a heartbeat within the session timeout has confirmed that the broker is not fenced. */
+    boolean hasSession();
+
+    /** Returns whether this node is the active controller. */
+    boolean isActiveController();
+
+    /** Completes with the reason if the node can no longer take part in the cluster. The broker must be closed then. */
+    CompletableFuture<String> failure();
+
     @Override
     void close();
 }

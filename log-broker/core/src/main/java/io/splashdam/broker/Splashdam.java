@@ -1,6 +1,7 @@
 package io.splashdam.broker;
 
 import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.ListenerConfig;
 import io.splashdam.local.LocalClient;
 import io.splashdam.log.disk.FileDisk;
 import io.splashdam.log.disk.MemoryDisk;
@@ -44,7 +45,8 @@ public final class Splashdam implements AutoCloseable {
     }
 
     /**
-     * Opens the log in {@code directory} with the given broker settings.
+     * Opens the log in {@code directory} with the given broker settings. If they describe a cluster, this method opens the
+     * {@code listeners} and blocks until the broker has joined. That requires {@code splashdam-quorum-kafka}.
      *
      * @param directory holds the data. It takes precedence over {@code log.dirs} in the settings.
      * @param settings have Kafka's names ({@code num.partitions}) or Splashdam's own ({@code durability}, {@code
@@ -83,8 +85,21 @@ public final class Splashdam implements AutoCloseable {
         }
     }
 
-    private static Splashdam ready(Broker broker) {
-        broker.markReady();
+    private static Splashdam ready(Broker broker) throws IOException {
+        ControlPlane controlPlane = broker.controlPlane();
+        try {
+            if (controlPlane != null) {
+                // Other brokers connect to the addresses that this one has registered.
+                for (ListenerConfig listener : broker.config().network().listeners()) {
+                    broker.listen(listener);
+                }
+                var unused = controlPlane.failure().thenRunAsync(broker::close);
+            }
+            broker.markReady();
+        } catch (IOException | RuntimeException e) {
+            broker.close();
+            throw e;
+        }
         return new Splashdam(broker);
     }
 

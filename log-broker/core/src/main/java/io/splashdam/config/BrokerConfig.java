@@ -32,6 +32,7 @@ public final class BrokerConfig {
     private final GroupConfig group;
     private final ConsoleConfig console;
     private final TransactionConfig transaction;
+    private final @Nullable ClusterConfig cluster;
 
     private BrokerConfig(Settings settings, Map<String, String> foreign, List<String> warnings, Machine machine) {
         this.settings = settings;
@@ -47,6 +48,7 @@ public final class BrokerConfig {
         this.group = GroupConfig.of(settings, machine);
         this.console = ConsoleConfig.of(settings);
         this.transaction = TransactionConfig.of(settings);
+        this.cluster = cluster(settings, foreign, Listeners.of(settings, foreign));
     }
 
     /** Returns the default configuration. Some defaults depend on the cores and the heap size of this process. */
@@ -100,7 +102,7 @@ public final class BrokerConfig {
             Settings settings, Map<String, String> foreign, Machine machine, ConfigProblems problems) {
         problems.check(() -> nodeId(settings));
         problems.check(() -> dataDirectory(settings));
-        problems.check(() -> Listeners.of(settings, foreign));
+        problems.check(() -> cluster(settings, foreign, Listeners.of(settings, foreign)));
         problems.check(() -> NetworkConfig.limits(settings, machine));
         problems.check(() -> RingConfig.of(settings));
         problems.check(() -> CleaningConfig.of(settings, machine));
@@ -177,6 +179,11 @@ public final class BrokerConfig {
         }
     }
 
+    private static @Nullable ClusterConfig cluster(
+            Settings settings, Map<String, String> foreign, Listeners listeners) {
+        return Roles.of(foreign) == Roles.SINGLE_NODE ? null : new ClusterConfig(settings, foreign, listeners);
+    }
+
     private static int nodeId(Settings settings) {
         int nodeId = settings.int32(BrokerSettings.NODE_ID);
         int brokerId = settings.int32(BrokerSettings.BROKER_ID);
@@ -236,6 +243,11 @@ public final class BrokerConfig {
     /** Returns the configuration of the listeners and their connections. */
     public NetworkConfig network() {
         return network;
+    }
+
+    /** Returns the settings of the cluster, or null if this is a single node. */
+    public @Nullable ClusterConfig cluster() {
+        return cluster;
     }
 
     /** Returns the limits of the ring. */

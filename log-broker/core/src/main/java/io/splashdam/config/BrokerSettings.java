@@ -620,6 +620,7 @@ final class BrokerSettings {
             topicSetting.brokerSettings().forEach(BrokerSettings::add);
         }
         add(TopicSettings.INTERNAL_SEGMENT_BYTES);
+        ClusterSettings.all().forEach(BrokerSettings::add);
     }
 
     private BrokerSettings() {}

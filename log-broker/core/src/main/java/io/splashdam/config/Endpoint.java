@@ -11,7 +11,7 @@ import java.util.Locale;
  */
 public record Endpoint(String name, String host, int port) {
     /** Parses {@code NAME://HOST:PORT}. */
-    static Endpoint parse(String key, String text) {
+    public static Endpoint parse(String key, String text) {
         int scheme = text.indexOf("://");
         int colon = text.lastIndexOf(':');
         if (scheme <= 0 || colon <= scheme) {
@@ -40,8 +40,13 @@ public record Endpoint(String name, String host, int port) {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
     }
 
+    /** Returns {@code HOST:PORT}. */
+    public String address() {
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    }
+
     @Override
     public String toString() {
-        return name + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        return name + "://" + address();
     }
 }

@@ -38,8 +38,6 @@ final class KafkaKeys {
 
     private static final String REMOVE = "is not supported yet; remove it";
     private static final String TRUST = REMOVE + ", and make sure that only trusted clients can reach this broker";
-    private static final String ONE_NODE =
-            "clusters of several nodes are not supported yet; remove it, and run this broker alone";
     private static final String ADDRESS = "was removed in Kafka 3; set the address in ";
 
     /**
@@ -74,14 +72,7 @@ final class KafkaKeys {
             new Rule("host.name", String::isEmpty, ADDRESS + "listeners"),
             new Rule("port", String::isEmpty, ADDRESS + "listeners"),
             new Rule("advertised.host.name", String::isEmpty, ADDRESS + "advertised.listeners"),
-            new Rule("advertised.port", String::isEmpty, ADDRESS + "advertised.listeners"),
-            new Rule("controller.quorum.voters", KafkaKeys::isAtMostOne, ONE_NODE),
-            new Rule("controller.quorum.bootstrap.servers", KafkaKeys::isAtMostOne, ONE_NODE),
-            new Rule(
-                    "process.roles",
-                    value -> value.contains("broker"),
-                    "a separate controller is not supported, because each broker is its own controller; set"
-                            + " process.roles=broker,controller"));
+            new Rule("advertised.port", String::isEmpty, ADDRESS + "advertised.listeners"));
 
     private record Rule(String pattern, Predicate<String> isAccepted, String remedy) {
         boolean matches(String key) {
@@ -138,10 +129,6 @@ final class KafkaKeys {
             }
         }
         return null;
-    }
-
-    private static boolean isAtMostOne(String list) {
-        return list.indexOf(',') < 0;
     }
 
     private static Set<String> read(String resource) {

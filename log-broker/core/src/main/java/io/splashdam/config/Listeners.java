@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The listeners of a broker, as defined by {@code listeners}, {@code advertised.listeners}, {@code
  * listener.security.protocol.map} and {@code inter.broker.listener.name}. The rules are those of Kafka.
  *
- * @param clients the listeners for Kafka clients, in the order of the configuration; at least one
- * @param controllers the listeners for Kafka's controller. They are not opened, because a single node is its own
- *     controller.
+ * @param clients the listeners for Kafka clients, in the order of the configuration; empty without a broker
+ * @param controllers the listeners for Kafka's controller. A single node does not open them.
  */
 record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
     static final String PLAINTEXT = "PLAINTEXT";
@@ -52,12 +51,36 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
         List<Endpoint> controllers = new ArrayList<>();
         List<Endpoint> clients = new ArrayList<>();
         binds.forEach((name, bind) -> (controllerNames.contains(name) ? controllers : clients).add(bind));
+        if (Roles.of(foreign) == Roles.CONTROLLER) {
+            return new Listeners(List.of(), List.copyOf(controllers));
+        }
         checkClients(clients, settings.required(BrokerSettings.LISTENERS), foreign.getOrDefault(PROTOCOL_MAP, ""));
         checkExisting(ADVERTISED, advertised.values(), clients);
         checkInterBroker(foreign.getOrDefault(INTER_BROKER, ""), clients);
         List<ListenerConfig> listeners = new ArrayList<>();
         clients.forEach(bind -> listeners.add(new ListenerConfig(bind, advertised(bind, advertised.get(bind.name())))));
         return new Listeners(List.copyOf(listeners), List.copyOf(controllers));
+    }
+
+    /** Returns the name of the listener that brokers use to connect to each other. */
+    String interBroker(Map<String, String> foreign) {
+        String given = upper(foreign.getOrDefault(INTER_BROKER, ""));
+        if (!given.isEmpty()) {
+            return given;
+        }
+        List<String> names = clients.stream().map(ListenerConfig::name).toList();
+        return names.isEmpty() || names.contains(PLAINTEXT) ? PLAINTEXT : names.get(0);
+    }
+
+    /** Fails if the controller listener with this name is configured with TLS or SASL. */
+    static void requirePlaintextController(String name, Map<String, String> foreign) {
+        String protocol = protocolOf(upper(name), protocols(foreign.getOrDefault(PROTOCOL_MAP, "")));
+        if (protocol != null && !protocol.equals(PLAINTEXT)) {
+            throw new ConfigException(
+                    Roles.LISTENER_NAMES,
+                    name,
+                    "the protocol " + protocol + " is not supported yet; use PLAINTEXT on a trusted network");
+        }
     }
 
     /** Parses a list of endpoints, and returns them by name in their original order. */

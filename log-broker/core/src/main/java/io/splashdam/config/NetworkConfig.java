@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Holds the configuration of the listeners for Kafka clients and their connections.
  *
- * @param listeners {@code listeners} and {@code advertised.listeners}, in the order of the configuration; at least one
+ * @param listeners {@code listeners} and {@code advertised.listeners}, in the order of the configuration
  * @param limits the limits of connections and requests, which all listeners share
  * @param sockets the options of the sockets
  */

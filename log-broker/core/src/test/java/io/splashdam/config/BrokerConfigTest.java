@@ -162,6 +162,13 @@ class BrokerConfigTest {
         assertThat(differing)
                 .containsOnlyKeys(
                         "node.id",
+                        "broker.session.timeout.ms",
+                        "broker.heartbeat.interval.ms",
+                        "controller.quorum.election.timeout.ms",
+                        "controller.quorum.election.backoff.max.ms",
+                        "controller.quorum.append.linger.ms",
+                        "controller.quorum.auto.join.enable",
+                        "metadata.log.segment.bytes",
                         "listeners",
                         "num.network.threads",
                         "max.connections",

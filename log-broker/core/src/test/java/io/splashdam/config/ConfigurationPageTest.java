@@ -39,8 +39,7 @@ class ConfigurationPageTest {
               `w`. Examples are `64mb`, `1.5gb`, `30s` and `7d`. The result must be a whole number in the unit of the setting.
             - **Kafka's configuration files** (`config/server.properties`, `config/kraft/*.properties`, from 2.8 to 4.4) can be used without
               changes. Settings without effect are accepted and listed in a warning. Settings that are relevant for security or durability
-              are rejected; see the last section. The broker always runs as a single node, even if the file describes a cluster. A file for
-              a controller without a broker is rejected.
+              are rejected; see the last section. A file for one node with both roles starts a single node.
             - **The environment variables of Kafka's container images** (`apache/kafka`, `confluentinc/cp-kafka`, `bitnami/kafka`) are read
               if they configure a broker, that is, if there is `KAFKA_PROCESS_ROLES`, `KAFKA_LISTENERS`, `KAFKA_ADVERTISED_LISTENERS` or a
               variable with the prefix `KAFKA_CFG_`. For example, `KAFKA_LOG_DIRS` then sets `log.dirs`. Other variables, such as
@@ -48,6 +47,22 @@ class ConfigurationPageTest {
             - **The data directory** is `--data DIR`, otherwise `log.dirs`, otherwise `./splashdam-data`. A data directory of Apache Kafka
               is rejected and not changed.
             - **Unknown settings** are rejected, with a suggestion of the most similar setting. All errors are reported together.
+
+            ## Clusters
+
+            | key | option | meaning |
+            |---|---|---|
+            | `controller.quorum.voters` | `--quorum` | All controllers, as `ID@HOST:PORT,…`. The list decides who founds a new cluster. Afterwards the voters are stored in the metadata, and the list only says where to find them. |
+            | `controller.quorum.bootstrap.servers` | `--join` | Brokers or controllers of the cluster that a broker without a controller joins, as `HOST:PORT,…`. |
+            | `process.roles` | | `broker`, `controller` or both. The default is both if `controller.quorum.voters` is set, and otherwise `broker`. `--join` sets `broker`. |
+            | `controller.listener.names` | | The name of the controller listener; the default is `CONTROLLER`. If it is set and `listeners` contains this name, the controller binds to that address instead of its address as a voter. |
+            | `inter.broker.listener.name` | | The listener that brokers connect to. The default is `PLAINTEXT`, or else the first listener. |
+
+            A node belongs to a cluster if one of the first two settings is given. The exception is Kafka's configuration for one node: both
+            roles, one address and `controller.listener.names` start a single node. A data directory cannot change between the two modes.
+
+            When a cluster is founded, `min.insync.replicas` of its first controller becomes a dynamic setting of all brokers, as in Kafka.
+            Change it with `splashdam configs` afterwards.
             """;
 
     @Test

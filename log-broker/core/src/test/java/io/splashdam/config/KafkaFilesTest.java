@@ -48,6 +48,7 @@ class KafkaFilesTest {
         BrokerConfig config = load(file);
         assertThat(listeners(config)).containsExactly("PLAINTEXT://:9092 PLAINTEXT://localhost:9092");
         assertThat(config.dataDirectory()).isEqualTo("/tmp/kraft-combined-logs");
+        assertThat(config.cluster()).isNull();
         assertThat(config.warnings()).hasSize(2);
         assertThat(config.warnings().get(0))
                 .startsWith("these Kafka settings have no effect: ")
@@ -59,16 +60,13 @@ class KafkaFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.9-kraft-broker", "4.4-broker"})
-    void aFileForABrokerConfiguresOneThatRunsAlone(String file) {
+    void aFileForABrokerConfiguresOneThatJoinsItsCluster(String file) {
         BrokerConfig config = load(file);
         assertThat(config.nodeId()).isEqualTo(2);
         assertThat(listeners(config)).containsExactly("PLAINTEXT://localhost:9092 PLAINTEXT://localhost:9092");
-        assertThat(config.warnings())
-                .hasSize(2)
-                .last()
-                .asString()
-                .startsWith("this broker runs alone, and does not join the cluster of controller.quorum.")
-                .endsWith("localhost:9093");
+        assertThat(config.warnings()).singleElement().asString().doesNotContain("controller.quorum");
+        assertThat(config.cluster().controllerListener()).isNull();
+        assertThat(config.cluster().bootstrapServers()).containsExactly(new Endpoint("CONTROLLER", "localhost", 9093));
     }
 
     @ParameterizedTest
@@ -83,14 +81,21 @@ class KafkaFilesTest {
                 .isEqualTo("this broker runs alone, and does not join the cluster of zookeeper.connect=localhost:2181");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"3.9-kraft-controller", "4.4-controller"})
-    void aFileForAControllerAloneIsRefusedWithTheReason(String file) {
-        assertThatThrownBy(() -> load(file))
+    @Test
+    void aFileForAControllerConfiguresOneWithoutABroker() {
+        BrokerConfig config = load("3.9-kraft-controller");
+        assertThat(config.cluster().isBroker()).isFalse();
+        assertThat(listeners(config)).isEmpty();
+        assertThat(config.cluster().controllerListener())
+                .isEqualTo(new ListenerConfig(
+                        new Endpoint("CONTROLLER", "", 9093), new Endpoint("CONTROLLER", "localhost", 9093)));
+    }
+
+    @Test
+    void aFileForAControllerWithoutTheIdsOfTheVotersIsRefusedWithTheReason() {
+        assertThatThrownBy(() -> load("4.4-controller"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(
-                        "process.roles=controller (from " + file + ".properties, line 2): a separate controller")
-                .hasMessageContaining("set process.roles=broker,controller");
+                .hasMessageContainingAll("controller.quorum.voters", "list all controllers as ID@HOST:PORT");
     }
 
     @Test
@@ -113,6 +118,7 @@ class KafkaFilesTest {
                 "KAFKA_HEAP_OPTS", "-Xmx1g",
                 "KAFKA_LOG_DIRS", "/tmp/kraft-combined-logs");
         assertThat(config.nodeId()).isEqualTo(3);
+        assertThat(config.cluster()).isNull();
         assertThat(config.dataDirectory()).isEqualTo("/tmp/kraft-combined-logs");
         assertThat(listeners(config))
                 .containsExactly(

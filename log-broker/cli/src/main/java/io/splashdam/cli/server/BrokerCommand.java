@@ -1,6 +1,8 @@
 package io.splashdam.cli.server;
 
 import io.splashdam.broker.Broker;
+import io.splashdam.broker.ControlPlane;
+import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.cli.shell.CommandFailure;
 import io.splashdam.cli.shell.ExitCode;
@@ -8,6 +10,7 @@ import io.splashdam.cli.shell.StopSignal;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.BrokerConfigSources;
+import io.splashdam.config.ClusterConfig;
 import io.splashdam.config.ConfigException;
 import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
@@ -24,8 +27,10 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,13 +53,18 @@ import picocli.CommandLine.Option;
             "  splashdam broker --set listeners=PLAINTEXT://:9092,PLAINTEXT_HOST://:29092 \\",
             "      --set advertised.listeners=PLAINTEXT://broker:9092,PLAINTEXT_HOST://localhost:29092",
             "  splashdam broker --config kafka/config/server.properties",
+            "  splashdam broker --node-id 1 --data d1 --listen 127.0.0.1:9092 \\",
+            "      --quorum 1@127.0.0.1:9192,2@127.0.0.1:9193,3@127.0.0.1:9194     (likewise nodes 2 and 3)",
+            "  splashdam broker --node-id 4 --data d4 --listen 127.0.0.1:9095 --join 127.0.0.1:9092",
             "",
             "Settings have Kafka's names. --set takes precedence over environment variables such as",
             "SPLASHDAM_LOG_RETENTION_MS, these over the variables of Kafka's container images"
                     + " (KAFKA_ADVERTISED_LISTENERS,",
             "KAFKA_CFG_…), and these over the file of --config.",
             "When the broker is ready, it prints: ready kafka=127.0.0.1:9092 [console=http://…] data=DIR ms=412",
-            "Several listeners are separated by commas, in the order of the configuration."
+            "Several listeners are separated by commas, in the order of the configuration.",
+            "A new cluster starts when all nodes of --quorum run. Afterwards, a majority of them is enough.",
+            "With --quorum and --set process.roles=controller, a node runs a controller without a broker."
         })
 public final class BrokerCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -89,8 +99,19 @@ public final class BrokerCommand implements Callable<Integer> {
             description = "Address of the HTTP server for /health, /ready and /metrics (default: none).")
     private @Nullable String console;
 
-    @Option(names = "--quorum", paramLabel = "ID@HOST:PORT,…", description = "Not supported yet.")
+    @Option(
+            names = "--quorum",
+            paramLabel = "ID@HOST:PORT,…",
+            description = "Form a cluster of these nodes, including this one. The ports are for their controllers."
+                    + " Give all nodes the same list.")
     private @Nullable String quorum;
+
+    @Option(
+            names = "--join",
+            paramLabel = "HOST:PORT,…",
+            description = "Join the cluster of this broker or controller, as a broker only."
+                    + " The cluster may be one of Apache Kafka.")
+    private @Nullable String join;
 
     /** Creates the command. */
     public BrokerCommand(Terminal terminal) {
@@ -98,8 +119,7 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
-        rejectUnsupportedFlags();
+    public Integer call() {
         BrokerConfig config = config();
         config.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
         String configured = config.dataDirectory();
@@ -108,9 +128,27 @@ public final class BrokerCommand implements Callable<Integer> {
             requireNoOtherData(data);
         }
         makeDirectory(data);
-        var stopped = new CountDownLatch(1);
-        try (var signal = new StopSignal(stopped::countDown);
-                Broker broker = start(config, data)) {
+        var stopped = new CompletableFuture<Void>();
+        try (var signal = new StopSignal(() -> stopped.complete(null))) {
+            ClusterConfig cluster = config.cluster();
+            if (cluster == null || cluster.isBroker()) {
+                runBroker(config, data, stopped);
+            } else {
+                runController(config, data, stopped);
+            }
+        } catch (CommandFailure e) {
+            // A signal ends the wait for the other nodes of a cluster.
+            if (config.cluster() == null || !stopped.isDone()) {
+                throw e;
+            }
+            terminal.err().println("stopping");
+        }
+        return ExitCode.OK.number();
+    }
+
+    private void runBroker(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
+        ControlPlane controlPlane = config.cluster() == null ? null : joinCluster(config, data, stopped);
+        try (Broker broker = start(config, data, controlPlane)) {
             List<Listener> listeners = listen(broker, config);
             for (ListenerConfig listener : config.network().listeners()) {
                 warnIfExposed("listeners", listener.bind());
@@ -119,12 +157,48 @@ public final class BrokerCommand implements Callable<Integer> {
             if (consoleAt != null) {
                 warnIfExposed("console.listener", consoleAt);
             }
+            warnIfControllerIsExposed(config);
             broker.markReady();
             printReady(listeners, broker.console(), data);
-            stopped.await();
-            terminal.err().println("stopping");
+            awaitStop(stopped, controlPlane == null ? new CompletableFuture<>() : controlPlane.failure());
+        } catch (CompletionException e) {
+            throw failure("", Objects.requireNonNullElse(e.getCause(), e));
         }
-        return ExitCode.OK.number();
+    }
+
+    private static ControlPlane joinCluster(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
+        try {
+            return ControlPlaneFactory.load().open(config, disk(data), InstantSource.system(), stopped);
+        } catch (IOException e) {
+            throw failure("", e);
+        }
+    }
+
+    private void runController(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
+        if (config.console().listen() != null) {
+            terminal.err()
+                    .println("warning: console.listener is not opened: a controller without a broker has no console");
+        }
+        try (var node =
+                ControlPlaneFactory.load().startController(config, disk(data), InstantSource.system(), stopped)) {
+            warnIfControllerIsExposed(config);
+            printReady(
+                    "controller="
+                            + Objects.requireNonNull(controllerListener(config))
+                                    .advertised()
+                                    .address(),
+                    data);
+            awaitStop(stopped, node.failure());
+        } catch (IOException e) {
+            throw failure("", e);
+        }
+    }
+
+    private void awaitStop(CompletableFuture<Void> stopped, CompletableFuture<String> failure) {
+        if (CompletableFuture.anyOf(stopped, failure).join() instanceof String reason) {
+            throw new CommandFailure(ExitCode.FAILED, reason, "");
+        }
+        terminal.err().println("stopping");
     }
 
     /**
@@ -139,10 +213,22 @@ public final class BrokerCommand implements Callable<Integer> {
         }
     }
 
-    private void rejectUnsupportedFlags() {
-        if (quorum != null) {
+    private void addClusterFlags(BrokerConfigSources sources) {
+        if (quorum != null && join != null) {
             throw CommandFailure.usage(
-                    "--quorum " + quorum + ": clusters are not supported yet", "omit it to run a single node");
+                    "--quorum and --join cannot be combined",
+                    "use --quorum for a node with a controller, and --join for one without");
+        }
+        if ((quorum != null && quorum.isBlank()) || (join != null && join.isBlank())) {
+            throw CommandFailure.usage(
+                    "--quorum or --join has no addresses", "add them, or omit the option to run a single node");
+        }
+        if (quorum != null) {
+            sources.flag("controller.quorum.voters", quorum, "--quorum");
+        }
+        if (join != null) {
+            sources.flag("controller.quorum.bootstrap.servers", join, "--join");
+            sources.flag("process.roles", "broker", "--join");
         }
     }
 
@@ -166,6 +252,7 @@ public final class BrokerCommand implements Callable<Integer> {
             if (nodeId != null) {
                 sources.flag("node.id", String.valueOf(nodeId), "--node-id");
             }
+            addClusterFlags(sources);
             return sources.load();
         } catch (ConfigException e) {
             if (e.count() == 1) {
@@ -214,14 +301,14 @@ public final class BrokerCommand implements Callable<Integer> {
         }
     }
 
-    private static Broker start(BrokerConfig config, Path data) {
+    private static FileDisk disk(Path data) {
+        return new FileDisk(data.toAbsolutePath().normalize());
+    }
+
+    private static Broker start(BrokerConfig config, Path data, @Nullable ControlPlane controlPlane) {
         try {
             return Broker.start(
-                    config,
-                    new FileDisk(data.toAbsolutePath().normalize()),
-                    Broker.Threads.OWN,
-                    InstantSource.system(),
-                    new SecureRandom());
+                    config, disk(data), Broker.Threads.OWN, InstantSource.system(), new SecureRandom(), controlPlane);
         } catch (IOException | UncheckedIOException e) {
             Endpoint at = config.console().listen();
             throw failure(
@@ -249,10 +336,11 @@ public final class BrokerCommand implements Callable<Integer> {
      * Converts an exception of the broker, whose message already contains what happened and what to do. An address or
      * directory that is in use is a conflict.
      */
-    private static CommandFailure failure(String flag, Exception e) {
+    private static CommandFailure failure(String flag, Throwable e) {
         String message = String.valueOf(e.getMessage());
         boolean isTaken = hasCause(e, java.net.BindException.class) || message.contains("in use");
-        return new CommandFailure(isTaken ? ExitCode.CONFLICT : ExitCode.FAILED, flag + ": " + message, "");
+        return new CommandFailure(
+                isTaken ? ExitCode.CONFLICT : ExitCode.FAILED, flag.isEmpty() ? message : flag + ": " + message, "");
     }
 
     private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
@@ -277,6 +365,18 @@ public final class BrokerCommand implements Callable<Integer> {
         }
     }
 
+    private void warnIfControllerIsExposed(BrokerConfig config) {
+        ListenerConfig listener = controllerListener(config);
+        if (listener != null) {
+            warnIfExposed("listeners", listener.bind());
+        }
+    }
+
+    private static @Nullable ListenerConfig controllerListener(BrokerConfig config) {
+        ClusterConfig cluster = config.cluster();
+        return cluster == null ? null : cluster.controllerListener();
+    }
+
     private static boolean isLoopback(String host) {
         try {
             return !host.isEmpty() && InetAddress.getByName(host).isLoopbackAddress();
@@ -286,10 +386,14 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     private void printReady(List<Listener> listeners, @Nullable Listener atConsole, Path data) {
-        long ms = msSinceStart(System.currentTimeMillis());
         String pages = atConsole == null ? "" : " console=http://" + address(atConsole);
         String kafka = listeners.stream().map(BrokerCommand::address).collect(Collectors.joining(","));
-        terminal.out().println("ready kafka=" + kafka + pages + " data=" + data + " ms=" + ms);
+        printReady("kafka=" + kafka + pages, data);
+    }
+
+    private void printReady(String addresses, Path data) {
+        long ms = msSinceStart(System.currentTimeMillis());
+        terminal.out().println("ready " + addresses + " data=" + data + " ms=" + ms);
         terminal.out().flush();
     }
 

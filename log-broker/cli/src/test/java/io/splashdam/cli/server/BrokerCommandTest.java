@@ -207,8 +207,14 @@ class BrokerCommandTest {
     }
 
     @Test
-    void unsupportedFlagIsRejected() {
-        assertThat(run("--quorum", "1@a:1")).isEqualTo(2);
+    void invalidClusterFlagsAreRejected() {
+        assertThat(run("--quorum", "1@a:1", "--join", "b:1")).isEqualTo(2);
+        assertThat(line()).contains("cannot be combined");
+        assertThat(run("--quorum", "2@a:1,3@b:1")).isEqualTo(2);
+        assertThat(line()).contains("--quorum", "node.id=1 is not listed");
+        assertThat(run("--join", "b")).isEqualTo(2);
+        assertThat(line()).contains("--join", "expected HOST:PORT");
+        assertThat(run("--join", "")).isEqualTo(2);
     }
 
     private int run(String... args) {

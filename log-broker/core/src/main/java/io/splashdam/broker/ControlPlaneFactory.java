@@ -1,0 +1,52 @@
+package io.splashdam.broker;
+
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.log.disk.Disk;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Connects a node to its cluster. Loaded with {@link ServiceLoader}, so that a single node needs none of the classes.
+ *
+ * <p>Both methods block until the node has the cluster's current metadata. They wait for other nodes without a time limit.
+ * They throw an {@link IOException} if the node cannot join; its message is a single line with the reason and a remedy.
+ */
+public interface ControlPlaneFactory {
+    /** The directory in which a node of a cluster keeps its metadata. A single node does not have it. */
+    String DIRECTORY = "quorum";
+
+    /** Returns the implementation that {@code splashdam-quorum-kafka} provides. */
+    static ControlPlaneFactory load() throws IOException {
+        return ServiceLoader.load(ControlPlaneFactory.class)
+                .findFirst()
+                .orElseThrow(() -> new IOException("Cannot join a cluster: splashdam-quorum-kafka is not on the class"
+                        + " path. Add the dependency io.splashdam:splashdam-quorum-kafka."));
+    }
+
+    /**
+     * Opens the control plane of a broker, with a controller if the node has both roles.
+     *
+     * @param cancelled when it completes, this method and the waits for registration and unfencing fail
+     */
+    ControlPlane open(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled)
+            throws IOException;
+
+    /**
+     * Starts a node with {@code process.roles=controller}.
+     *
+     * @param cancelled when it completes, this method fails
+     */
+    ControllerNode startController(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled)
+            throws IOException;
+
+    /** Represents a running node without a broker. */
+    interface ControllerNode extends AutoCloseable {
+        /** Completes with the reason if the node can no longer take part in the cluster. It must be closed then. */
+        CompletableFuture<String> failure();
+
+        @Override
+        void close();
+    }
+}

@@ -1,0 +1,139 @@
+package io.splashdam.config;
+
+import static io.splashdam.config.Unit.BYTES;
+import static io.splashdam.config.Unit.MS;
+import static io.splashdam.config.Unit.NONE;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Defines the settings of a cluster's control plane. They have no effect on a single node. */
+final class ClusterSettings {
+    private static final double NO_LIMIT = Double.MAX_VALUE;
+
+    static final Setting SESSION_TIMEOUT_MS = Setting.int32(
+            "broker.session.timeout.ms",
+            MS,
+            "4000",
+            1,
+            NO_LIMIT,
+            "The time after which the controller fences a broker that sends no heartbeats (Kafka: 9000). A broker"
+                    + " whose process has ended is fenced at once.");
+    static final Setting HEARTBEAT_INTERVAL_MS = Setting.int32(
+            "broker.heartbeat.interval.ms",
+            MS,
+            "500",
+            1,
+            NO_LIMIT,
+            "The interval at which a broker sends heartbeats to the controller (Kafka: 2000).");
+    static final Setting CONTROLLED_SHUTDOWN = Setting.bool(
+            "controlled.shutdown.enable",
+            true,
+            "Whether a broker of a cluster hands its leaderships to other brokers before it stops.");
+    static final Setting AUTO_LEADER_REBALANCE = Setting.bool(
+            "auto.leader.rebalance.enable",
+            true,
+            "Whether the controller regularly moves the leadership of each partition back to its first replica.");
+    static final Setting LEADER_IMBALANCE_CHECK_SECONDS = Setting.int64(
+            "leader.imbalance.check.interval.seconds",
+            NONE,
+            "300",
+            1,
+            NO_LIMIT,
+            "The number of seconds between two checks for partitions that are not led by their first replica.");
+
+    /** The settings that are passed to Kafka's Raft client and its log as they are. */
+    static final List<Setting> RAFT = List.of(
+            Setting.int32(
+                    "controller.quorum.fetch.timeout.ms",
+                    MS,
+                    "2000",
+                    1000,
+                    NO_LIMIT,
+                    "The time after which a voter starts an election if the active controller is silent. If the"
+                            + " connection is lost, it does so at once."),
+            Setting.int32(
+                    "controller.quorum.election.timeout.ms",
+                    MS,
+                    "300",
+                    1,
+                    NO_LIMIT,
+                    "The minimum time after which an election without a winner is repeated (Kafka: 1000)."),
+            Setting.int32(
+                    "controller.quorum.election.backoff.max.ms",
+                    MS,
+                    "100",
+                    1,
+                    NO_LIMIT,
+                    "The time over which the voters spread their candidacies when the active controller has"
+                            + " stopped (Kafka: 1000)."),
+            Setting.int32(
+                    "controller.quorum.request.timeout.ms",
+                    MS,
+                    "2000",
+                    1000,
+                    NO_LIMIT,
+                    "The maximum time that a node waits for a response while it votes or fetches metadata."),
+            Setting.int32(
+                    "controller.quorum.append.linger.ms",
+                    MS,
+                    "0",
+                    0,
+                    NO_LIMIT,
+                    "The time that the active controller waits for more changes before it writes them (Kafka: 25)."),
+            Setting.bool(
+                    "controller.quorum.auto.join.enable",
+                    true,
+                    "Whether a controller that is not a voter adds itself to the quorum, for example after its disk"
+                            + " was replaced (Kafka: false)."),
+            Setting.int64(
+                    "metadata.log.max.record.bytes.between.snapshots",
+                    BYTES,
+                    "20971520",
+                    1,
+                    NO_LIMIT,
+                    "The size of the metadata records after which a node of a cluster writes a snapshot."),
+            Setting.int64(
+                    "metadata.log.max.snapshot.interval.ms",
+                    MS,
+                    "3600000",
+                    0,
+                    NO_LIMIT,
+                    "The time after which a change of the metadata causes a new snapshot. 0 means never."),
+            Setting.int32(
+                    "metadata.log.segment.bytes",
+                    BYTES,
+                    "8mb",
+                    8 << 20,
+                    NO_LIMIT,
+                    "The segment size of a cluster's metadata log (Kafka: 1073741824). Each start reads all segments."),
+            Setting.int64(
+                    "metadata.max.retention.bytes",
+                    BYTES,
+                    "104857600",
+                    -1,
+                    NO_LIMIT,
+                    "The size of the metadata log and its snapshots above which old ones are deleted."),
+            Setting.int64(
+                    "metadata.max.retention.ms",
+                    MS,
+                    "604800000",
+                    -1,
+                    NO_LIMIT,
+                    "The time after which old snapshots of the metadata, and the log before them, are deleted."));
+
+    private ClusterSettings() {}
+
+    static List<Setting> all() {
+        List<Setting> all = new ArrayList<>(RAFT);
+        Collections.addAll(
+                all,
+                SESSION_TIMEOUT_MS,
+                HEARTBEAT_INTERVAL_MS,
+                CONTROLLED_SHUTDOWN,
+                AUTO_LEADER_REBALANCE,
+                LEADER_IMBALANCE_CHECK_SECONDS);
+        return all;
+    }
+}

@@ -1,0 +1,135 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <!-- Copies Kafka's Raft client and controller to the package io.splashdam.shaded.kafka. This project is not part of the main build:
+       its result is in the directory ../repository/, where Maven and IDEs find it. ../README.md says when and how to build it. -->
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>io.splashdam.build</groupId>
+  <artifactId>kafka-quorum-relocated</artifactId>
+  <!-- Kafka's version, and a number that grows with every change to this file. -->
+  <version>4.4.0-1</version>
+  <name>Splashdam :: log-broker :: kafka-quorum-relocated</name>
+  <description>The Raft client and the controller of Apache Kafka in the package io.splashdam.shaded.kafka.</description>
+  <url>https://kafka.apache.org</url>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license>
+  </licenses>
+  <properties>
+    <kafka.version>4.4.0</kafka.version>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+  </properties>
+  <dependencies>
+    <!-- One line for each Kafka module whose classes are needed, and a filter below. Optional, so that users of the result do not get them. -->
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
+  </dependencies>
+  <distributionManagement>
+    <repository><id>checkout</id><url>file://${project.basedir}/../repository</url></repository>
+  </distributionManagement>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet><includes><include>org.apache.kafka:*</include></includes></artifactSet>
+              <relocations>
+                <relocation><pattern>org.apache.kafka</pattern><shadedPattern>io.splashdam.shaded.kafka</shadedPattern></relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-clients</artifact>
+                  <!-- The network client and the requests. Nothing here may be in kafka-relocated as well. -->
+                  <includes>
+                    <include>org/apache/kafka/clients/*.class</include>
+                    <include>org/apache/kafka/clients/admin/AlterConfigOp*</include>
+                    <include>org/apache/kafka/clients/admin/ConfigEntry*</include>
+                    <include>org/apache/kafka/clients/admin/EndpointType*</include>
+                    <include>org/apache/kafka/clients/admin/FeatureUpdate*</include>
+                    <include>org/apache/kafka/clients/admin/ScramMechanism*</include>
+                    <include>org/apache/kafka/common/acl/**</include>
+                    <include>org/apache/kafka/common/config/internals/**</include>
+                    <include>org/apache/kafka/common/config/provider/**</include>
+                    <include>org/apache/kafka/common/feature/**</include>
+                    <include>org/apache/kafka/common/internals/**</include>
+                    <include>org/apache/kafka/common/memory/**</include>
+                    <include>org/apache/kafka/common/metrics/**</include>
+                    <include>org/apache/kafka/common/network/**</include>
+                    <include>org/apache/kafka/common/quota/**</include>
+                    <include>org/apache/kafka/common/replica/**</include>
+                    <include>org/apache/kafka/common/requests/**</include>
+                    <include>org/apache/kafka/common/resource/**</include>
+                    <include>org/apache/kafka/common/security/**</include>
+                    <include>org/apache/kafka/common/telemetry/internals/ClientTelemetrySender*</include>
+                    <include>org/apache/kafka/server/authorizer/**</include>
+                    <include>org/apache/kafka/server/policy/**</include>
+                    <include>org/apache/kafka/server/quota/**</include>
+                    <include>org/apache/kafka/shaded/org/apache/commons/net/util/SubnetUtils*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>org/apache/kafka/common/network/Send.class</exclude>
+                    <exclude>org/apache/kafka/common/network/TransferableChannel.class</exclude>
+                    <exclude>org/apache/kafka/common/security/oauthbearer/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-raft</artifact>
+                  <includes>
+                    <include>org/apache/kafka/**</include>
+                    <include>LICENSE</include>
+                    <include>NOTICE</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-metadata</artifact>
+                  <includes>
+                    <include>org/apache/kafka/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>org/apache/kafka/**/*JsonConverter*.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-server-common</artifact>
+                  <includes>
+                    <include>org/apache/kafka/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>org/apache/kafka/server/share/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-storage</artifact>
+                  <!-- The Raft client stores the metadata in a log of Kafka. -->
+                  <includes>
+                    <include>org/apache/kafka/storage/**</include>
+                    <include>org/apache/kafka/server/log/remote/storage/RemoteLogManagerConfig*</include>
+                    <include>org/apache/kafka/server/log/remote/metadata/storage/generated/ProducerSnapshot*</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-storage-api</artifact>
+                  <includes>
+                    <include>org/apache/kafka/server/log/remote/storage/RemoteStorageMetrics*</include>
+                  </includes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version><configuration><forceCreation>true</forceCreation><archive><addMavenDescriptor>false</addMavenDescriptor></archive></configuration></plugin>
+      <!-- The result is only for this checkout. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version><configuration><skip>true</skip></configuration></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,223 @@
+package io.splashdam.kraft;
+
+import io.splashdam.broker.ControlPlane;
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.ClusterConfig;
+import io.splashdam.controller.Controller;
+import io.splashdam.controller.MetadataListener;
+import io.splashdam.failure.FailureText;
+import io.splashdam.forward.ForwardingController;
+import io.splashdam.kraft.concurrent.Components;
+import io.splashdam.kraft.formation.PreviousEpoch;
+import io.splashdam.kraft.lifecycle.BrokerLifecycle;
+import io.splashdam.kraft.lifecycle.Heartbeats;
+import io.splashdam.kraft.lifecycle.ImageFeed;
+import io.splashdam.kraft.lifecycle.IsrBatcher;
+import io.splashdam.kraft.lifecycle.ProducerIds;
+import io.splashdam.kraft.lifecycle.Registration;
+import io.splashdam.kraft.raft.RaftNode;
+import io.splashdam.kraft.rpc.ControllerChannel;
+import io.splashdam.replication.IsrChange;
+import io.splashdam.shaded.kafka.common.Uuid;
+import io.splashdam.shaded.kafka.common.message.AllocateProducerIdsRequestData;
+import io.splashdam.shaded.kafka.common.message.DefaultPrincipalData;
+import io.splashdam.shaded.kafka.common.message.EnvelopeResponseData;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.protocol.Errors;
+import io.splashdam.shaded.kafka.common.protocol.MessageUtil;
+import io.splashdam.shaded.kafka.common.requests.AllocateProducerIdsRequest;
+import io.splashdam.shaded.kafka.common.requests.EnvelopeRequest;
+import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipal;
+import io.splashdam.shaded.kafka.image.MetadataImage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects a broker to the controllers. Heartbeats, changes of the in-sync replicas and forwarded requests have a connection
+ * each, so that they do not wait for each other.
+ */
+final class KraftControlPlane implements ControlPlane {
+    private static final Logger log = LoggerFactory.getLogger(KraftControlPlane.class);
+    private static final int ISR_TIMEOUT_MS = 10_000;
+    private static final byte[] ANONYMOUS = MessageUtil.toVersionPrefixedBytes(
+            (short) 0,
+            new DefaultPrincipalData().setType(KafkaPrincipal.USER_TYPE).setName(KafkaPrincipal.ANONYMOUS.getName()));
+
+    private final Components components = new Components();
+    private final BrokerConfig config;
+    private final ClusterConfig cluster;
+    private final QuorumNode node;
+    private final PreviousEpoch previousEpoch;
+    private final ProducerIds producerIds = new ProducerIds(this::allocateProducerIds);
+    private volatile @Nullable Session session;
+
+    /** Guarded by this object, because any thread may stop the broker. */
+    private @Nullable CompletableFuture<Void> shutdown;
+
+    /** The parts that exist once the broker has registered. */
+    private record Session(long epoch, ImageFeed images, Heartbeats heartbeats, IsrBatcher isr) {}
+
+    KraftControlPlane(BrokerConfig config, QuorumNode node, PreviousEpoch previousEpoch) {
+        this.config = config;
+        this.node = components.add(node);
+        this.previousEpoch = previousEpoch;
+        cluster = Objects.requireNonNull(config.cluster());
+    }
+
+    @Override
+    public String clusterId() {
+        return node.raft().identity().requiredClusterId();
+    }
+
+    @Override
+    public String interBrokerListener() {
+        return cluster.interBrokerListener();
+    }
+
+    @Override
+    public ClusterImage register() throws IOException {
+        RaftNode raft = node.raft();
+        var channel = components.add(
+                new ControllerChannel("splashdam-heartbeat", raft::leader, cluster.sessionTimeoutMs() / 2));
+        var request = Registration.request(config, raft.identity(), Uuid.randomUuid(), previousEpoch.read());
+        long epoch = Registration.send(request, channel, node.waiting(), cluster.sessionTimeoutMs());
+        previousEpoch.markRunning(epoch);
+        session = startSession(epoch, channel);
+        MetadataImage image = node.waiting()
+                .until(
+                        raft.image().when(next -> next.cluster().brokerEpoch(config.nodeId()) == epoch),
+                        "the metadata does not contain this broker yet");
+        return session().images().convert(image);
+    }
+
+    private Session startSession(long epoch, ControllerChannel channel) {
+        var images = components.add(new ImageFeed(config, node.raft(), epoch));
+        var lifecycle = new BrokerLifecycle(config.nodeId(), epoch, cluster.heartbeatIntervalMs());
+        var heartbeats = components.add(new Heartbeats(lifecycle, channel, images::appliedOffset, this::onReplaced));
+        heartbeats.sendNow();
+        var unused = node.failure().thenRun(heartbeats::stop);
+        var isrChannel =
+                components.add(new ControllerChannel("splashdam-alter-partition", node.raft()::leader, ISR_TIMEOUT_MS));
+        return new Session(
+                epoch,
+                images,
+                heartbeats,
+                components.add(new IsrBatcher(config.nodeId(), epoch, isrChannel::sendOnce)));
+    }
+
+    private void onReplaced() {
+        node.fail(
+                "node.id=" + config.nodeId()
+                        + " was unregistered, or another process has registered with it: make sure that only one node has this id, and start it again");
+    }
+
+    private Session session() {
+        return Objects.requireNonNull(session, "Expected a registered broker, but register() has not returned");
+    }
+
+    @Override
+    public Controller controller(Supplier<ClusterImage> published) {
+        return new ForwardingController(this::forward, published, producerIds::next);
+    }
+
+    private CompletableFuture<ApiMessage> allocateProducerIds() {
+        var request = new AllocateProducerIdsRequestData()
+                .setBrokerId(config.nodeId())
+                .setBrokerEpoch(session().epoch());
+        return node.requests().send(new AllocateProducerIdsRequest.Builder(request));
+    }
+
+    @Override
+    public void subscribe(MetadataListener listener) {
+        session().images().subscribe(listener, session().heartbeats()::sendNow);
+    }
+
+    @Override
+    public CompletableFuture<Void> unfence() {
+        CompletableFuture<Void> unfenced = CompletableFuture.allOf(
+                session().heartbeats().unfence(), session().images().unfenced());
+        var unused = node.aborted().thenAccept(reason -> unfenced.completeExceptionally(new IOException(reason)));
+
+        return unfenced;
+    }
+
+    @Override
+    public void alterPartition(IsrChange change, Consumer<IsrChange.Result> callback) {
+        session().isr().alterPartition(change, callback);
+    }
+
+    @Override
+    public CompletableFuture<ByteBuffer> forward(ByteBuffer request) {
+        // The controller only uses the client's address for authorization, which is not supported yet.
+        var envelope = new EnvelopeRequest.Builder(
+                request.slice(), ANONYMOUS, InetAddress.getLoopbackAddress().getAddress());
+        return node.requests().send(envelope).thenApply(message -> {
+            var response = (EnvelopeResponseData) message;
+            Errors.forCode(response.errorCode()).maybeThrow();
+            return response.responseData();
+        });
+    }
+
+    @Override
+    public synchronized CompletableFuture<Void> controlledShutdown() {
+        if (shutdown == null) {
+            distrustPageCache();
+            shutdown = session != null && cluster.isControlledShutdownEnabled()
+                    ? session().heartbeats().shutDown(node.raft()::isMajorityStopped)
+                    : CompletableFuture.completedFuture(null);
+        }
+        return shutdown;
+    }
+
+    /** A broker also shuts down when its disk has failed. From here on, only a clean shutdown keeps it eligible. */
+    private void distrustPageCache() {
+        try {
+            previousEpoch.forget();
+        } catch (IOException e) {
+            log.warn("The epoch of this broker cannot be removed from the disk: {}", FailureText.of(e));
+        }
+    }
+
+    @Override
+    public void unsubscribe() {
+        if (session != null) {
+            session().images().close();
+        }
+    }
+
+    @Override
+    public void markCleanShutdown() throws IOException {
+        if (session != null) {
+            previousEpoch.markCleanShutdown(session().epoch());
+        }
+    }
+
+    @Override
+    public boolean hasSession() {
+        return session != null && session().heartbeats().hasSession(cluster.sessionTimeoutMs());
+    }
+
+    @Override
+    public boolean isActiveController() {
+        return node.raft().client().leaderAndEpoch().isLeader(config.nodeId());
+    }
+
+    @Override
+    public CompletableFuture<String> failure() {
+        return node.failure();
+    }
+
+    @Override
+    public void close() {
+        components.close();
+    }
+}

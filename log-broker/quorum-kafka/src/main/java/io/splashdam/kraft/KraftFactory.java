@@ -1,0 +1,30 @@
+package io.splashdam.kraft;
+
+import io.splashdam.broker.ControlPlane;
+import io.splashdam.broker.ControlPlaneFactory;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.kraft.formation.PreviousEpoch;
+import io.splashdam.log.disk.Disk;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** Provides the control plane that is built on Apache Kafka's Raft client and controller. */
+public final class KraftFactory implements ControlPlaneFactory {
+    @Override
+    public ControlPlane open(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled)
+            throws IOException {
+        if (!Objects.requireNonNull(config.cluster()).isBroker()) {
+            throw new IOException(
+                    "process.roles=controller: a controller without a broker cannot be embedded; start it with splashdam broker");
+        }
+        return new KraftControlPlane(config, new QuorumNode(config, disk, clock, cancelled), new PreviousEpoch(disk));
+    }
+
+    @Override
+    public ControllerNode startController(
+            BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
+        return new QuorumNode(config, disk, clock, cancelled);
+    }
+}

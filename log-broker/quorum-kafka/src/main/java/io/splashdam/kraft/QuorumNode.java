@@ -1,0 +1,191 @@
+package io.splashdam.kraft;
+
+import io.splashdam.broker.ControlPlaneFactory;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.ClusterConfig;
+import io.splashdam.config.Endpoint;
+import io.splashdam.config.ListenerConfig;
+import io.splashdam.failure.FailureText;
+import io.splashdam.kraft.concurrent.Components;
+import io.splashdam.kraft.concurrent.TaskThread;
+import io.splashdam.kraft.concurrent.Waiting;
+import io.splashdam.kraft.controller.ControllerApis;
+import io.splashdam.kraft.controller.ControllerListener;
+import io.splashdam.kraft.controller.Controllers;
+import io.splashdam.kraft.controller.FailureDetector;
+import io.splashdam.kraft.controller.SelfRegistration;
+import io.splashdam.kraft.formation.Compatibility;
+import io.splashdam.kraft.formation.Discovery;
+import io.splashdam.kraft.formation.Formation;
+import io.splashdam.kraft.formation.JoinRefusedException;
+import io.splashdam.kraft.formation.QuorumDirectory;
+import io.splashdam.kraft.raft.RaftNode;
+import io.splashdam.kraft.rpc.ControllerChannel;
+import io.splashdam.kraft.rpc.Ports;
+import io.splashdam.log.disk.Disk;
+import io.splashdam.observe.EventLine;
+import io.splashdam.shaded.kafka.common.utils.Time;
+import io.splashdam.shaded.kafka.controller.QuorumController;
+import io.splashdam.shaded.kafka.server.fault.FaultHandlerException;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts and stops what every node of a cluster has: a copy of the metadata log, and a controller if it has that role. */
+final class QuorumNode implements ControlPlaneFactory.ControllerNode {
+    private static final Logger log = LoggerFactory.getLogger(QuorumNode.class);
+
+    /** Below the 30 s after which Kafka's clients give up a request, so that they receive the reason. */
+    private static final int REQUEST_TIMEOUT_MS = 15_000;
+
+    private final Components components = new Components();
+    private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final CompletableFuture<String> aborted;
+    private final BrokerConfig config;
+    private final ClusterConfig cluster;
+    private final Waiting waiting;
+    private final RaftNode raft;
+    private final ControllerChannel requests;
+    private volatile boolean isClosed;
+
+    /** Blocks until the node has the current metadata. */
+    QuorumNode(BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
+        this.config = config;
+        cluster = Objects.requireNonNull(config.cluster());
+        aborted = failure.applyToEither(cancelled.thenApply(done -> "the start was cancelled"), Function.identity());
+        waiting = new Waiting(aborted);
+        var directory = components.add(new QuorumDirectory(disk, config.nodeId()));
+        try {
+            directory.load();
+            ControllerListener listener = discover(directory, clock);
+            raft = new RaftNode(cluster, directory, this::onFault, components);
+            requests = components.add(new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS));
+            startController(listener);
+            raft.start();
+            awaitMetadata();
+            if (cluster.controllerListener() == null && !directory.hasBrokerData()) {
+                checkFirstJoin(directory);
+            }
+        } catch (IOException | Error e) {
+            close();
+            throw e;
+        } catch (Exception e) {
+            close();
+            throw new IOException("the metadata in " + directory.log() + " cannot be opened: " + FailureText.of(e), e);
+        }
+        log.info(EventLine.of("cluster.joined")
+                .with("cluster", raft.identity().requiredClusterId())
+                .with("controllers", Formation.text(raft.identity().controllers()))
+                .toString());
+    }
+
+    /** All ports are tried first, so that a node that cannot run does not become part of a cluster. */
+    private ControllerListener discover(QuorumDirectory directory, InstantSource clock) throws IOException {
+        for (ListenerConfig listener : config.network().listeners()) {
+            Ports.requireFree(listener.bind());
+        }
+        Endpoint console = config.console().listen();
+        if (console != null && cluster.isBroker()) {
+            Ports.requireFree(console);
+        }
+        var discovery = new Discovery(cluster, directory, clock, waiting);
+        var listener = new ControllerListener(discovery::status);
+        ListenerConfig own = cluster.controllerListener();
+        if (own != null) {
+            components.onClose(listener.open(own.bind()));
+        }
+        discovery.run();
+        return listener;
+    }
+
+    private void startController(ControllerListener listener) throws Exception {
+        ListenerConfig own = cluster.controllerListener();
+        if (own == null) {
+            return;
+        }
+        QuorumController controller = components.add(Controllers.builder(
+                        config, raft.identity().requiredClusterId(), raft.client(), Time.SYSTEM, this::onFault)
+                .build());
+        listener.serve(new ControllerApis(
+                config, raft, controller, components.add(new FailureDetector(controller, raft.image()))));
+        new SelfRegistration(
+                        config.nodeId(),
+                        own.advertised(),
+                        requests,
+                        components.add(new TaskThread("splashdam-controller-registration")))
+                .send();
+    }
+
+    private void awaitMetadata() throws IOException {
+        waiting.until(
+                raft.image().when(image -> image.features().metadataVersion().isPresent()),
+                "there is no metadata yet; it requires a majority of "
+                        + Formation.text(raft.identity().controllers()));
+    }
+
+    /** Later starts are not checked, because the cluster then depends on this broker's replicas. */
+    private void checkFirstJoin(QuorumDirectory directory) throws IOException {
+        while (true) {
+            try {
+                Compatibility.check(raft.image().get(), config.nodeId(), cluster.interBrokerListener());
+                return;
+            } catch (JoinRefusedException e) {
+                close();
+                directory.discard();
+                throw e;
+            } catch (IOException e) {
+                waiting.pause(FailureText.of(e));
+            }
+        }
+    }
+
+    private RuntimeException onFault(String message, @Nullable Throwable cause) {
+        if (!isClosed && !failure.isDone()) {
+            log.error("The control plane has failed: {}", message, cause);
+            fail(message + (cause == null ? "" : " (" + FailureText.of(cause) + ")")
+                    + ": check the disk and the log above, and start the node again");
+        }
+        return new FaultHandlerException(message, cause);
+    }
+
+    void fail(String reason) {
+        if (failure.complete(reason)) {
+            log.error(EventLine.of("cluster.left").with("reason", reason).toString());
+        }
+    }
+
+    RaftNode raft() {
+        return raft;
+    }
+
+    /** Returns the channel for requests that are not urgent. */
+    ControllerChannel requests() {
+        return requests;
+    }
+
+    Waiting waiting() {
+        return waiting;
+    }
+
+    /** Completes with a reason when the node has failed or its start was cancelled. */
+    CompletableFuture<String> aborted() {
+        return aborted;
+    }
+
+    @Override
+    public CompletableFuture<String> failure() {
+        return failure;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        aborted.complete("the node was stopped");
+        components.close();
+    }
+}

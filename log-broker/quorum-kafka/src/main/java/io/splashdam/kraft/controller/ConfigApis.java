@@ -1,0 +1,118 @@
+package io.splashdam.kraft.controller;
+
+import io.splashdam.config.SettingCatalog;
+import io.splashdam.shaded.kafka.clients.admin.AlterConfigOp.OpType;
+import io.splashdam.shaded.kafka.common.config.ConfigResource;
+import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterConfigsResponseData;
+import io.splashdam.shaded.kafka.common.message.IncrementalAlterConfigsRequestData;
+import io.splashdam.shaded.kafka.common.message.IncrementalAlterConfigsResponseData;
+import io.splashdam.shaded.kafka.common.protocol.Errors;
+import io.splashdam.shaded.kafka.common.requests.ApiError;
+import io.splashdam.shaded.kafka.controller.Controller;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Handles AlterConfigs and IncrementalAlterConfigs. */
+record ConfigApis(Controller controller) {
+    private static final ApiError INVALID_CHANGE =
+            new ApiError(Errors.INVALID_REQUEST, "Each change needs a known operation, and a value unless it deletes.");
+
+    /** Returns a value as it is stored. Units are converted, because Kafka's controller and brokers cannot read them. */
+    static @Nullable String stored(String name, @Nullable String value) {
+        return value == null ? null : SettingCatalog.inKafkaNotation(name, value);
+    }
+
+    CompletableFuture<AlterConfigsResponseData> replace(Request request) {
+        var given = request.data(AlterConfigsRequestData.class);
+        var changes = new Changes<String>();
+        for (var entry : given.resources()) {
+            ConfigResource resource = changes.begin(entry.resourceType(), entry.resourceName());
+            for (var config : entry.configs()) {
+                changes.add(resource, config.name(), stored(config.name(), config.value()));
+            }
+        }
+        return controller
+                .legacyAlterConfigs(request.context(), changes.accepted(), given.validateOnly(), request.isForwarded())
+                .thenApply(results -> {
+                    var response = new AlterConfigsResponseData();
+                    changes.report(
+                            results,
+                            (resource, error) -> response.responses()
+                                    .add(new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                                            .setResourceType(resource.type().id())
+                                            .setResourceName(resource.name())
+                                            .setErrorCode(error.error().code())
+                                            .setErrorMessage(error.message())));
+                    return response;
+                });
+    }
+
+    CompletableFuture<IncrementalAlterConfigsResponseData> alter(Request request) {
+        var given = request.data(IncrementalAlterConfigsRequestData.class);
+        var changes = new Changes<Map.Entry<OpType, String>>();
+        for (var entry : given.resources()) {
+            ConfigResource resource = changes.begin(entry.resourceType(), entry.resourceName());
+            for (var config : entry.configs()) {
+                OpType operation = OpType.forId(config.configOperation());
+                String value = operation == OpType.DELETE ? "" : stored(config.name(), config.value());
+                changes.add(
+                        resource,
+                        config.name(),
+                        operation == null || value == null ? null : Map.entry(operation, value));
+            }
+        }
+        return controller
+                .incrementalAlterConfigs(
+                        request.context(), changes.accepted(), given.validateOnly(), request.isForwarded())
+                .thenApply(results -> {
+                    var response = new IncrementalAlterConfigsResponseData();
+                    changes.report(
+                            results,
+                            (resource, error) -> response.responses()
+                                    .add(new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                                            .setResourceType(resource.type().id())
+                                            .setResourceName(resource.name())
+                                            .setErrorCode(error.error().code())
+                                            .setErrorMessage(error.message())));
+                    return response;
+                });
+    }
+
+    /** Collects the changes of a request. A resource with a malformed change is rejected as a whole. */
+    private static final class Changes<T> {
+        private final Map<ConfigResource, Map<String, T>> changes = new LinkedHashMap<>();
+        private final Map<ConfigResource, ApiError> rejected = new LinkedHashMap<>();
+
+        ConfigResource begin(byte type, String name) {
+            var resource = new ConfigResource(ConfigResource.Type.forId(type), name);
+            if (changes.put(resource, new HashMap<>()) != null) {
+                rejected.put(resource, Duplicates.ERROR);
+            }
+            return resource;
+        }
+
+        void add(ConfigResource resource, String name, @Nullable T change) {
+            if (change == null) {
+                rejected.put(resource, INVALID_CHANGE);
+            } else if (Objects.requireNonNull(changes.get(resource)).put(name, change) != null) {
+                rejected.put(resource, Duplicates.ERROR);
+            }
+        }
+
+        Map<ConfigResource, Map<String, T>> accepted() {
+            changes.keySet().removeAll(rejected.keySet());
+            return changes;
+        }
+
+        void report(Map<ConfigResource, ApiError> results, BiConsumer<ConfigResource, ApiError> response) {
+            results.forEach(response);
+            rejected.forEach(response);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.splashdam.kraft.controller;
+
+import io.splashdam.config.Endpoint;
+import io.splashdam.kraft.formation.NodeStatus;
+import io.splashdam.net.Connection;
+import io.splashdam.net.Frame;
+import io.splashdam.net.FrameHandler;
+import io.splashdam.net.ListenerSettings;
+import io.splashdam.net.Payload;
+import io.splashdam.net.PendingResponse;
+import io.splashdam.net.SharedLimits;
+import io.splashdam.net.SocketListener;
+import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.requests.RequestHeader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Accepts requests on the controller's port. It opens before the cluster exists, because new voters find each other through
+ * ApiVersions. All other requests get a retriable error until {@link #serve} is called.
+ */
+public final class ControllerListener implements FrameHandler {
+    /** Limits the requests in flight to a quarter of this. They are copied to the heap. */
+    private static final long MEMORY_BYTES = 64L << 20;
+
+    private final Supplier<NodeStatus> status;
+    private volatile @Nullable ControllerApis apis;
+
+    /** Creates a listener that is not open yet. */
+    public ControllerListener(Supplier<NodeStatus> status) {
+        this.status = status;
+    }
+
+    /** Binds the port, and returns the action that closes it. */
+    public AutoCloseable open(Endpoint address) throws IOException {
+        ListenerSettings settings = ListenerSettings.defaults(1, MEMORY_BYTES);
+        SocketListener socket =
+                SocketListener.start(address.host(), address.port(), settings, new SharedLimits(settings), this);
+        return socket::abort;
+    }
+
+    /** Passes all further requests to the controller. */
+    public void serve(ControllerApis controller) {
+        apis = controller;
+    }
+
+    @Override
+    public void onOpen(Connection connection) {}
+
+    @Override
+    public void onFrame(Connection connection, Frame frame) {
+        ByteBuffer bytes = copy(frame);
+        RequestHeader header = RequestHeader.parse(bytes);
+        if (header.apiKey() == ApiKeys.API_VERSIONS) {
+            send(connection.expectResponse(), apiVersions(header));
+        } else if (ControllerApis.keys().contains(header.apiKey())) {
+            handle(Request.parse(connection, header, bytes, false), connection.expectResponse());
+        } else {
+            connection.close("this is the port of a controller, which does not serve " + header.apiKey().name);
+        }
+    }
+
+    private static ByteBuffer copy(Frame frame) {
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(frame.bytes().readableBytes());
+            frame.bytes().readBytes(bytes);
+            return bytes.flip();
+        } finally {
+            frame.release();
+        }
+    }
+
+    private ByteBuffer apiVersions(RequestHeader header) {
+        ControllerApis controller = apis;
+        return ControllerVersions.respond(header, status.get(), controller == null ? null : controller.raft());
+    }
+
+    private void handle(Request request, PendingResponse pending) {
+        ControllerApis controller = apis;
+        CompletableFuture<ApiMessage> response = controller == null
+                ? CompletableFuture.failedFuture(
+                        ControllerApis.notStarted(request.header().apiKey()))
+                : controller.handle(request);
+        var unused = response.exceptionally(request::errorResponse)
+                .thenAccept(body -> send(pending, ResponseBytes.of(request.header(), body)))
+                .whenComplete((sent, failure) -> {
+                    if (failure != null) {
+                        request.connection().close("the response cannot be encoded: " + failure.getMessage());
+                    }
+                });
+    }
+
+    private static void send(PendingResponse pending, ByteBuffer bytes) {
+        Payload payload = Payload.withHead(bytes.remaining());
+        payload.head().writeBytes(bytes);
+        pending.send(payload);
+    }
+
+    @Override
+    public void onClose(Connection connection) {
+        ControllerApis controller = apis;
+        if (controller != null) {
+            controller.onDisconnected();
+        }
+    }
+}

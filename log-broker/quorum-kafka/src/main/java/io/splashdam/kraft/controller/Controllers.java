@@ -1,0 +1,80 @@
+package io.splashdam.kraft.controller;
+
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.ClusterConfig;
+import io.splashdam.kraft.metadata.FeatureLevels;
+import io.splashdam.kraft.metadata.SettingRules;
+import io.splashdam.kraft.metadata.SettingSchema;
+import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
+import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipal;
+import io.splashdam.shaded.kafka.common.utils.Time;
+import io.splashdam.shaded.kafka.controller.ControllerRequestContext;
+import io.splashdam.shaded.kafka.controller.QuorumController;
+import io.splashdam.shaded.kafka.controller.QuorumFeatures;
+import io.splashdam.shaded.kafka.controller.metrics.QuorumControllerMetrics;
+import io.splashdam.shaded.kafka.raft.RaftClient;
+import io.splashdam.shaded.kafka.server.common.ApiMessageAndVersion;
+import io.splashdam.shaded.kafka.server.fault.FaultHandler;
+import io.splashdam.shaded.kafka.server.fault.LoggingFaultHandler;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** Configures Kafka's controller for a node. */
+public final class Controllers {
+    /** Kafka's default for the periodic tasks that have no setting here. */
+    private static final long CHECK_INTERVAL_MS = 300_000;
+
+    /** Only applies to requests from brokers of Apache Kafka. Splashdam's brokers choose the factor themselves. */
+    private static final int DEFAULT_FACTOR = 3;
+
+    private Controllers() {}
+
+    /**
+     * Returns a builder with all settings. Unlike Kafka's default, an idle controller writes no records, because each would
+     * force the disks of all voters.
+     *
+     * @param faults is called if the controller cannot continue
+     */
+    public static QuorumController.Builder builder(
+            BrokerConfig config,
+            String clusterId,
+            RaftClient<ApiMessageAndVersion> raft,
+            Time time,
+            FaultHandler faults) {
+        ClusterConfig cluster = Objects.requireNonNull(config.cluster());
+        int factor = config.replicationDefaults().factor();
+        return new QuorumController.Builder(config.nodeId(), clusterId)
+                .setTime(time)
+                .setThreadNamePrefix("splashdam-controller-")
+                .setRaftClient(raft)
+                .setQuorumFeatures(new QuorumFeatures(
+                        config.nodeId(),
+                        FeatureLevels.ofController(),
+                        List.copyOf(cluster.voters().keySet())))
+                .setBootstrapMetadata(FeatureLevels.ofNewCluster())
+                .setConfigSchema(SettingSchema.create())
+                .setStaticConfig(SettingSchema.topicDefaults(config))
+                .setConfigurationValidator(new SettingRules(config))
+                .setDefaultNumPartitions(config.numPartitions())
+                .setDefaultReplicationFactor((short)
+                        (factor > 0
+                                ? factor
+                                : Math.min(DEFAULT_FACTOR, cluster.voters().size())))
+                .setSessionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(cluster.sessionTimeoutMs()))
+                .setLeaderImbalanceCheckIntervalNs(cluster.leaderImbalanceCheckIntervalNs())
+                .setMaxIdleIntervalNs(OptionalLong.empty())
+                .setUncleanLeaderElectionCheckIntervalMs(CHECK_INTERVAL_MS)
+                .setDelegationTokenExpiryCheckIntervalMs(CHECK_INTERVAL_MS)
+                .setMetrics(new QuorumControllerMetrics(Optional.empty(), time, cluster.sessionTimeoutMs()))
+                .setNonFatalFaultHandler(new LoggingFaultHandler("controller", () -> {}))
+                .setFatalFaultHandler(faults);
+    }
+
+    /** Returns the context for an operation of the controller. There is no authentication yet. */
+    public static ControllerRequestContext context(RequestHeaderData header) {
+        return new ControllerRequestContext(header, KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
+    }
+}

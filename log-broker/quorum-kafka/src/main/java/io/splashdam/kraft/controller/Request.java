@@ -1,0 +1,41 @@
+package io.splashdam.kraft.controller;
+
+import io.splashdam.net.Connection;
+import io.splashdam.shaded.kafka.common.errors.UnsupportedVersionException;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
+import io.splashdam.shaded.kafka.common.protocol.Errors;
+import io.splashdam.shaded.kafka.common.requests.AbstractRequest;
+import io.splashdam.shaded.kafka.common.requests.RequestHeader;
+import io.splashdam.shaded.kafka.controller.ControllerRequestContext;
+import java.nio.ByteBuffer;
+
+/**
+ * Holds a decoded request to the controller listener.
+ *
+ * @param isForwarded whether a broker has sent it in an envelope
+ */
+record Request(Connection connection, RequestHeader header, AbstractRequest body, boolean isForwarded) {
+    /** Decodes the body that follows a header. */
+    static Request parse(Connection connection, RequestHeader header, ByteBuffer bytes, boolean isForwarded) {
+        if (!header.isApiVersionSupported()) {
+            throw new UnsupportedVersionException(
+                    header.apiKey().name + " version " + header.apiVersion() + " is not supported");
+        }
+        var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(bytes));
+        return new Request(connection, header, body.request, isForwarded);
+    }
+
+    <T extends ApiMessage> T data(Class<T> type) {
+        return type.cast(body.data());
+    }
+
+    ControllerRequestContext context() {
+        return Controllers.context(header.data());
+    }
+
+    /** Returns the response that reports a failure for the whole request. */
+    ApiMessage errorResponse(Throwable failure) {
+        return body.getErrorResponse(Errors.maybeUnwrapException(failure)).data();
+    }
+}

@@ -1,0 +1,109 @@
+package io.splashdam.kraft.formation;
+
+import io.splashdam.config.Endpoint;
+import io.splashdam.failure.FailureText;
+import io.splashdam.kraft.metadata.FeatureLevels;
+import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.shaded.kafka.common.Node;
+import io.splashdam.shaded.kafka.common.config.ConfigResource;
+import io.splashdam.shaded.kafka.common.message.ListGroupsRequestData;
+import io.splashdam.shaded.kafka.common.message.ListGroupsResponseData;
+import io.splashdam.shaded.kafka.common.protocol.Errors;
+import io.splashdam.shaded.kafka.common.security.auth.SecurityProtocol;
+import io.splashdam.shaded.kafka.image.MetadataImage;
+import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
+import io.splashdam.shaded.kafka.metadata.VersionRange;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** Refuses a cluster that uses what this broker does not support. */
+public final class Compatibility {
+    /** The first version that filters by the type of group. */
+    private static final int LIST_GROUPS_VERSION = 5;
+
+    private Compatibility() {}
+
+    static void checkFeatures(Map<String, Short> finalized) throws JoinRefusedException {
+        Map<String, VersionRange> supported = FeatureLevels.ofBroker();
+        for (Map.Entry<String, Short> feature : finalized.entrySet()) {
+            VersionRange range = supported.getOrDefault(feature.getKey(), VersionRange.of(0, 0));
+            if (!range.contains(feature.getValue())) {
+                throw new JoinRefusedException("the cluster has " + feature.getKey() + "=" + feature.getValue()
+                        + ", but this version of Splashdam supports " + range + ": use a newer version");
+            }
+        }
+    }
+
+    /** Checks the metadata and the groups of a cluster that a broker joins for the first time. */
+    public static void check(MetadataImage image, int nodeId, String listener) throws IOException {
+        checkTopicsAndAcls(image);
+        List<BrokerRegistration> brokers = image.cluster().brokers().values().stream()
+                .filter(broker -> broker.id() != nodeId && !broker.fenced())
+                .toList();
+        for (BrokerRegistration broker : brokers) {
+            checkListeners(broker, listener);
+        }
+        if (FeatureLevels.allowsOtherGroups(image.features().finalizedVersions())) {
+            for (BrokerRegistration broker : brokers) {
+                checkGroups(broker.node(listener).orElseThrow(), listener);
+            }
+        }
+    }
+
+    private static void checkTopicsAndAcls(MetadataImage image) throws JoinRefusedException {
+        for (String topic : image.topics().topicsByName().keySet()) {
+            var settings = image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic));
+            if (Boolean.parseBoolean(
+                    settings.getOrDefault("remote.storage.enable", "").strip())) {
+                throw new JoinRefusedException("the topic " + topic + " has remote.storage.enable=true,"
+                        + " but tiered storage is not supported yet: disable it before this broker joins");
+            }
+        }
+        if (!image.acls().isEmpty()) {
+            throw new JoinRefusedException(
+                    "the cluster has ACLs, which this broker would not enforce: join a cluster without authorization");
+        }
+    }
+
+    private static void checkListeners(BrokerRegistration broker, String listener) throws JoinRefusedException {
+        for (var endpoint : broker.listeners().values()) {
+            if (endpoint.securityProtocol() != SecurityProtocol.PLAINTEXT) {
+                throw new JoinRefusedException("the listener " + endpoint.listener() + " of broker " + broker.id()
+                        + " uses " + endpoint.securityProtocol()
+                        + ", which is not supported yet: join a cluster that has only PLAINTEXT listeners");
+            }
+        }
+        if (!broker.listeners().containsKey(listener)) {
+            throw new JoinRefusedException(
+                    "inter.broker.listener.name=" + listener + ": broker " + broker.id() + " has only "
+                            + String.join(", ", new TreeSet<>(broker.listeners().keySet()))
+                            + "; use the same names in listeners");
+        }
+    }
+
+    /** Kafka enables these groups by default, so only the brokers can tell whether they are in use. */
+    private static void checkGroups(Node broker, String listener) throws IOException {
+        var request = new ListGroupsRequestData().setTypesFilter(List.of("share", "streams"));
+        var address = new Endpoint(listener, broker.host(), broker.port());
+        ListGroupsResponseData response;
+        try (var connection = new BlockingConnection(address)) {
+            response = (ListGroupsResponseData) connection.send(request, LIST_GROUPS_VERSION);
+        } catch (IOException e) {
+            throw new IOException(
+                    "broker " + broker.id() + " does not answer at " + address.address() + " (" + FailureText.of(e)
+                            + ")",
+                    e);
+        }
+        if (response.errorCode() != Errors.NONE.code()) {
+            throw new IOException(
+                    "broker " + broker.id() + " cannot list its groups (" + Errors.forCode(response.errorCode()) + ")");
+        }
+        if (!response.groups().isEmpty()) {
+            var group = response.groups().get(0);
+            throw new JoinRefusedException("the cluster has the " + group.groupType() + " group " + group.groupId()
+                    + ", but such groups are not supported yet: delete them before this broker joins");
+        }
+    }
+}

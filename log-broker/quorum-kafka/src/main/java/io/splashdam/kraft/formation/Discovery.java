@@ -1,0 +1,173 @@
+package io.splashdam.kraft.formation;
+
+import io.splashdam.config.ClusterConfig;
+import io.splashdam.config.Endpoint;
+import io.splashdam.failure.FailureText;
+import io.splashdam.kraft.concurrent.Waiting;
+import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.shaded.kafka.common.Uuid;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Asks other nodes until this node knows its cluster, and stores the result. Nothing is stored if the node is refused. */
+public final class Discovery {
+    /** A running node fetches metadata twice a second. One that has not done so for this long has stopped. */
+    private static final long SILENCE_MS = 2_000;
+
+    /** The controller holds a fetch for up to 500 ms, and records it again when it answers, even to a dead node. */
+    private static final long LAST_FETCH_MS = 1_000;
+
+    private static final int MAX_CLOSED_HANDSHAKES = 10;
+
+    private final ClusterConfig config;
+    private final QuorumDirectory directory;
+    private final InstantSource clock;
+    private final Waiting waiting;
+    private int closedHandshakes;
+
+    /** Creates the discovery of one start. */
+    public Discovery(ClusterConfig config, QuorumDirectory directory, InstantSource clock, Waiting waiting) {
+        this.config = config;
+        this.directory = directory;
+        this.clock = clock;
+        this.waiting = waiting;
+    }
+
+    /** Returns the status of this node. Any thread may call it. */
+    public NodeStatus status() {
+        return new NodeStatus(
+                directory.identity().withControllers(config.voters()), clock.millis(), waiting.elapsedMs());
+    }
+
+    /** Blocks until the directory belongs to a cluster. */
+    public void run() throws IOException {
+        if (config.controllerListener() == null) {
+            joinAsBroker();
+            return;
+        }
+        do {
+            take(Formation.next(status(), askVoters(), Uuid::randomUuid));
+        } while (!directory.identity().isMember());
+    }
+
+    private void take(Formation.Step step) throws IOException {
+        if (step instanceof Formation.Refuse refuse) {
+            throw new JoinRefusedException(refuse.reason());
+        } else if (step instanceof Formation.Wait wait) {
+            waiting.pause(wait.reason());
+        } else if (step instanceof Formation.Store store) {
+            directory.store(store.identity());
+        } else {
+            join(admittedBy(otherVoters().values()), config.voters());
+        }
+    }
+
+    private Map<Integer, Endpoint> otherVoters() {
+        Map<Integer, Endpoint> others = new TreeMap<>(config.voters());
+        others.remove(directory.identity().nodeId());
+        return others;
+    }
+
+    private Map<Integer, NodeStatus> askVoters() throws JoinRefusedException {
+        Map<Integer, NodeStatus> answers = new TreeMap<>();
+        for (Map.Entry<Integer, Endpoint> voter : otherVoters().entrySet()) {
+            NodeStatus status;
+            try (var connection = new BlockingConnection(voter.getValue())) {
+                status = NodeStatus.of(connection.versions());
+            } catch (IOException notRunning) {
+                continue;
+            }
+            if (status != null) {
+                answers.put(voter.getKey(), status);
+            } else if (!directory.identity().isMember()) {
+                throw new JoinRefusedException(
+                        "controller.quorum.voters contains " + voter.getValue().address()
+                                + ", which is not a controller of Splashdam: list the controllers' own ports,"
+                                + " or use --join for a cluster of Apache Kafka");
+            }
+        }
+        return answers;
+    }
+
+    private void joinAsBroker() throws IOException {
+        // The node that was given to --join may have been replaced since the last start.
+        Set<Endpoint> addresses = new LinkedHashSet<>(config.bootstrapServers());
+        addresses.addAll(directory.identity().controllers().values());
+        QuorumView quorum = admittedBy(addresses);
+        int nodeId = directory.identity().nodeId();
+        if (quorum.controllers().containsKey(nodeId)) {
+            throw new JoinRefusedException("node.id=" + nodeId + " is in use by a controller of this cluster:"
+                    + " choose another --node-id, or start that controller with --quorum");
+        }
+        join(quorum, quorum.controllers());
+    }
+
+    private void join(QuorumView quorum, Map<Integer, Endpoint> controllers) throws IOException {
+        directory.store(directory
+                .identity()
+                .withDirectoryId(Uuid::randomUuid)
+                .inCluster(quorum.clusterId(), Map.of())
+                .withControllers(controllers));
+    }
+
+    /** Returns the quorum of a running cluster, after checking that this node can join it. */
+    private QuorumView admittedBy(Collection<Endpoint> addresses) throws IOException {
+        QuorumView quorum = awaitQuorum(addresses);
+        String conflict = Formation.memberConflict(status(), quorum.leaderId(), quorum.clusterId(), quorum.clockMs());
+        if (conflict != null) {
+            throw new JoinRefusedException(conflict);
+        }
+        Compatibility.checkFeatures(quorum.features());
+        requireUnusedId(quorum, addresses);
+        return quorum;
+    }
+
+    /** Without this check, a second controller with the same id would remove the running one from the voters. */
+    private void requireUnusedId(QuorumView first, Collection<Endpoint> addresses) throws IOException {
+        NodeIdentity self = directory.identity();
+        for (QuorumView quorum = first; ; quorum = awaitQuorum(addresses)) {
+            long lastFetchMs = quorum.lastFetchMs(self.nodeId(), self.directoryId());
+            if (lastFetchMs < quorum.clockMs() - SILENCE_MS) {
+                return;
+            }
+            if (lastFetchMs > first.clockMs() + LAST_FETCH_MS) {
+                throw new JoinRefusedException("node.id=" + self.nodeId()
+                        + " is in use by a running node of this cluster: choose another --node-id, or stop that node");
+            }
+            waiting.pause("another node with node.id=" + self.nodeId() + " may still be running");
+        }
+    }
+
+    private QuorumView awaitQuorum(Collection<Endpoint> addresses) throws IOException {
+        while (true) {
+            List<String> failures = new ArrayList<>();
+            for (Endpoint address : addresses) {
+                try {
+                    return QuorumView.fetch(address);
+                } catch (IOException e) {
+                    refuseIfPermanent(address, e);
+                    failures.add(address.address() + ": " + FailureText.of(e));
+                }
+            }
+            waiting.pause("the cluster does not answer at " + String.join("; ", failures));
+        }
+    }
+
+    private void refuseIfPermanent(Endpoint address, IOException failure) throws JoinRefusedException {
+        if (failure instanceof QuorumView.ClosedAfterHandshake) {
+            closedHandshakes++;
+        }
+        if (failure instanceof ProtocolException || closedHandshakes > MAX_CLOSED_HANDSHAKES) {
+            throw new JoinRefusedException("cannot join " + address.address() + ", because " + failure.getMessage()
+                    + ": use a PLAINTEXT listener of a Splashdam cluster, or of Apache Kafka 3.9 or newer with KRaft");
+        }
+    }
+}

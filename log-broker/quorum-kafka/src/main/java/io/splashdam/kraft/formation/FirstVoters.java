@@ -1,0 +1,54 @@
+package io.splashdam.kraft.formation;
+
+import io.splashdam.config.Endpoint;
+import io.splashdam.shaded.kafka.common.network.ListenerName;
+import io.splashdam.shaded.kafka.common.utils.Time;
+import io.splashdam.shaded.kafka.metadata.MetadataRecordSerde;
+import io.splashdam.shaded.kafka.raft.Endpoints;
+import io.splashdam.shaded.kafka.raft.ReplicaKey;
+import io.splashdam.shaded.kafka.raft.VoterSet;
+import io.splashdam.shaded.kafka.server.common.Feature;
+import io.splashdam.shaded.kafka.server.common.KRaftVersion;
+import io.splashdam.shaded.kafka.snapshot.RawSnapshotWriter;
+import io.splashdam.shaded.kafka.snapshot.RecordsSnapshotWriter;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Writes the snapshot at offset 0, from which the Raft client of a founder reads the first voters (KIP-853). */
+public final class FirstVoters {
+    private static final int MAX_BATCH_BYTES = 64 << 10;
+
+    private FirstVoters() {}
+
+    /** Writes and completes the snapshot. */
+    public static void write(NodeIdentity founder, RawSnapshotWriter target, Time time) {
+        Map<Integer, VoterSet.VoterNode> voters = new TreeMap<>();
+        founder.founders()
+                .forEach((id, directoryId) -> voters.put(
+                        id,
+                        VoterSet.VoterNode.of(
+                                ReplicaKey.of(id, directoryId),
+                                endpoints(Objects.requireNonNull(
+                                        founder.controllers().get(id))),
+                                Feature.KRAFT_VERSION.supportedVersionRange())));
+        try (var snapshot = new RecordsSnapshotWriter.Builder()
+                .setRawSnapshotWriter(target)
+                .setTime(time)
+                .setMaxBatchSizeBytes(MAX_BATCH_BYTES)
+                .setLastContainedLogTimestamp(time.milliseconds())
+                .setKraftVersion(KRaftVersion.KRAFT_VERSION_1)
+                .setVoterSet(Optional.of(VoterSet.fromMap(voters)))
+                .build(MetadataRecordSerde.INSTANCE)) {
+            snapshot.freeze();
+        }
+    }
+
+    /** Returns the address of a voter in the form of the Raft client. */
+    public static Endpoints endpoints(Endpoint address) {
+        return Endpoints.fromInetSocketAddresses(Map.of(
+                new ListenerName(address.name()), InetSocketAddress.createUnresolved(address.host(), address.port())));
+    }
+}

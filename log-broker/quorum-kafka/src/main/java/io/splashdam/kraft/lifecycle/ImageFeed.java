@@ -1,0 +1,131 @@
+package io.splashdam.kraft.lifecycle;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.controller.MetadataListener;
+import io.splashdam.kraft.concurrent.TaskThread;
+import io.splashdam.kraft.metadata.ImageConverter;
+import io.splashdam.kraft.raft.RaftNode;
+import io.splashdam.observe.EventLine;
+import io.splashdam.shaded.kafka.common.config.ConfigResource;
+import io.splashdam.shaded.kafka.image.MetadataImage;
+import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the latest metadata to the broker, on a thread of its own. Images that arrive meanwhile are skipped. The starting
+ * thread owns the state until it calls {@link #subscribe}.
+ */
+public final class ImageFeed implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ImageFeed.class);
+    private static final long RETRY_MS = 1_000;
+
+    private final TaskThread thread = new TaskThread("splashdam-metadata");
+    private final AtomicBoolean isPending = new AtomicBoolean();
+    private final CompletableFuture<Void> unfenced = new CompletableFuture<>();
+    private final RaftNode raft;
+    private final long brokerEpoch;
+    private final ImageConverter converter;
+    private @Nullable ClusterImage applied;
+    private String lastFailure = "";
+    private volatile long appliedOffset = -1;
+
+    /** Creates the feed of a registered broker. */
+    public ImageFeed(BrokerConfig config, RaftNode raft, long brokerEpoch) {
+        this.raft = raft;
+        this.brokerEpoch = brokerEpoch;
+        converter = new ImageConverter(raft.identity().requiredClusterId(), config, ImageFeed::onIgnored);
+    }
+
+    /** The value is not logged, because a setting that is unknown here may be a secret. */
+    private static void onIgnored(ConfigResource resource, String key) {
+        log.warn(EventLine.of("setting.ignored")
+                .with("type", resource.type().name().toLowerCase(Locale.ROOT))
+                .with("name", resource.name())
+                .with("key", key)
+                .toString());
+    }
+
+    /** Converts an image for the broker. */
+    public ClusterImage convert(MetadataImage image) {
+        return converter.convert(image, raft.voters().size(), raft.client().kraftVersion());
+    }
+
+    /**
+     * Passes the current image and all later ones to the listener.
+     *
+     * @param reportOffset is called when the controller waits for {@link #appliedOffset} to let a broker shut down
+     */
+    public void subscribe(MetadataListener listener, Runnable reportOffset) {
+        raft.image().addListener(() -> schedule(0, listener, reportOffset));
+        schedule(0, listener, reportOffset);
+    }
+
+    private void schedule(long delayMs, MetadataListener listener, Runnable reportOffset) {
+        if (isPending.compareAndSet(false, true)) {
+            thread.after(delayMs, () -> deliver(listener, reportOffset));
+        }
+    }
+
+    private void deliver(MetadataListener listener, Runnable reportOffset) {
+        isPending.set(false);
+        MetadataImage image = raft.image().get();
+        BrokerRegistration self = image.cluster().broker(raft.identity().nodeId());
+        if (self == null || self.epoch() != brokerEpoch) {
+            // The leaderships in this image belong to another process with the same id. The next heartbeat stops this
+            // one.
+            return;
+        }
+        if (!apply(image, listener)) {
+            schedule(RETRY_MS, listener, reportOffset);
+            return;
+        }
+        appliedOffset = image.offset();
+        if (!self.fenced()) {
+            unfenced.complete(null);
+        }
+        if (image.cluster().brokers().values().stream()
+                .anyMatch(broker -> broker.inControlledShutdown() && !broker.fenced())) {
+            reportOffset.run();
+        }
+    }
+
+    private boolean apply(MetadataImage image, MetadataListener listener) {
+        try {
+            ClusterImage converted = convert(image);
+            if (converted != applied) {
+                listener.onImage(converted);
+                applied = converted;
+            }
+            lastFailure = "";
+            return true;
+        } catch (IOException | RuntimeException e) {
+            if (!lastFailure.equals(e.toString())) {
+                lastFailure = e.toString();
+                log.error("The metadata at offset {} cannot be applied. The broker keeps trying.", image.offset(), e);
+            }
+            return false;
+        }
+    }
+
+    /** Returns the offset of the last metadata record that the listener has applied, or -1. Any thread may call it. */
+    public long appliedOffset() {
+        return appliedOffset;
+    }
+
+    /** Returns a future that completes when the listener has applied an image in which this broker is not fenced. */
+    public CompletableFuture<Void> unfenced() {
+        return unfenced;
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

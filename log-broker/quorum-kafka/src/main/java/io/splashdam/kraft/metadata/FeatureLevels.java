@@ -1,0 +1,59 @@
+package io.splashdam.kraft.metadata;
+
+import io.splashdam.shaded.kafka.controller.QuorumFeatures;
+import io.splashdam.shaded.kafka.image.FeaturesImage;
+import io.splashdam.shaded.kafka.metadata.VersionRange;
+import io.splashdam.shaded.kafka.metadata.bootstrap.BootstrapMetadata;
+import io.splashdam.shaded.kafka.server.common.Feature;
+import io.splashdam.shaded.kafka.server.common.KRaftVersion;
+import io.splashdam.shaded.kafka.server.common.MetadataVersion;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Defines the levels of Kafka's features (KIP-584) that nodes support, and those of a new cluster. */
+public final class FeatureLevels {
+    private static final Set<String> OTHER_GROUPS =
+            Set.of(Feature.SHARE_VERSION.featureName(), Feature.STREAMS_VERSION.featureName());
+
+    private FeatureLevels() {}
+
+    /**
+     * Returns the levels that a broker registers. They include share groups and streams groups, because Kafka enables both by
+     * default and would reject the broker otherwise.
+     */
+    public static Map<String, VersionRange> ofBroker() {
+        return new TreeMap<>(QuorumFeatures.defaultSupportedFeatureMap(false));
+    }
+
+    /** Returns the levels that a controller accepts. Share groups and streams groups cannot be enabled. */
+    public static Map<String, VersionRange> ofController() {
+        Map<String, VersionRange> features = ofBroker();
+        features.keySet().removeAll(OTHER_GROUPS);
+        return features;
+    }
+
+    /** Returns whether share groups or streams groups are enabled. */
+    public static boolean allowsOtherGroups(Map<String, Short> finalized) {
+        return OTHER_GROUPS.stream().anyMatch(name -> finalized.getOrDefault(name, (short) 0) > 0);
+    }
+
+    /** Returns the first records of a new cluster. */
+    public static BootstrapMetadata ofNewCluster() {
+        return BootstrapMetadata.fromVersions(
+                MetadataVersion.latestProduction(),
+                Map.of(
+                        Feature.ELIGIBLE_LEADER_REPLICAS_VERSION.featureName(), (short) 1,
+                        Feature.TRANSACTION_VERSION.featureName(), (short) 2,
+                        Feature.GROUP_VERSION.featureName(), (short) 1),
+                "Splashdam");
+    }
+
+    /** Returns all finalized levels, including the two that Kafka keeps apart from the others. */
+    public static Map<String, Short> finalized(FeaturesImage image, KRaftVersion kraftVersion) {
+        Map<String, Short> levels = new TreeMap<>(image.finalizedVersions());
+        image.metadataVersion().ifPresent(version -> levels.put(MetadataVersion.FEATURE_NAME, version.featureLevel()));
+        levels.put(KRaftVersion.FEATURE_NAME, kraftVersion.featureLevel());
+        return levels;
+    }
+}

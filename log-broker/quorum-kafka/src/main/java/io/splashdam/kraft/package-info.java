@@ -1,0 +1,14 @@
+/**
+ * Assembles the control plane of a cluster node from Apache Kafka's Raft client and controller (ADR 25).
+ *
+ * <pre>
+ *  formation ─► raft ─┬─► controller ◄── requests of brokers, voters and tools
+ *                     └─► metadata ─► lifecycle ─► the broker of this node
+ * </pre>
+ *
+ * <p>The classes here run on the thread that starts or stops the node.
+ */
+@NullMarked
+package io.splashdam.kraft;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,256 @@
+package io.splashdam.kraft.raft;
+
+import io.splashdam.config.ClusterConfig;
+import io.splashdam.config.ListenerConfig;
+import io.splashdam.kraft.concurrent.Components;
+import io.splashdam.kraft.concurrent.TaskThread;
+import io.splashdam.kraft.formation.FirstVoters;
+import io.splashdam.kraft.formation.NodeIdentity;
+import io.splashdam.kraft.formation.QuorumDirectory;
+import io.splashdam.kraft.rpc.NetworkClients;
+import io.splashdam.kraft.rpc.Ports;
+import io.splashdam.shaded.kafka.common.Node;
+import io.splashdam.shaded.kafka.common.Uuid;
+import io.splashdam.shaded.kafka.common.config.AbstractConfig;
+import io.splashdam.shaded.kafka.common.internals.Topic;
+import io.splashdam.shaded.kafka.common.metrics.Metrics;
+import io.splashdam.shaded.kafka.common.network.ListenerName;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.requests.RequestHeader;
+import io.splashdam.shaded.kafka.common.utils.Time;
+import io.splashdam.shaded.kafka.common.utils.internals.LogContext;
+import io.splashdam.shaded.kafka.image.loader.MetadataLoader;
+import io.splashdam.shaded.kafka.image.publisher.SnapshotEmitter;
+import io.splashdam.shaded.kafka.image.publisher.SnapshotGenerator;
+import io.splashdam.shaded.kafka.metadata.MetadataRecordSerde;
+import io.splashdam.shaded.kafka.raft.Endpoints;
+import io.splashdam.shaded.kafka.raft.FileQuorumStateStore;
+import io.splashdam.shaded.kafka.raft.KafkaNetworkChannel;
+import io.splashdam.shaded.kafka.raft.KafkaRaftClient;
+import io.splashdam.shaded.kafka.raft.MetadataLogConfig;
+import io.splashdam.shaded.kafka.raft.QuorumConfig;
+import io.splashdam.shaded.kafka.raft.RaftLog;
+import io.splashdam.shaded.kafka.raft.RaftRequest;
+import io.splashdam.shaded.kafka.raft.RaftResponse;
+import io.splashdam.shaded.kafka.raft.TimingWheelExpirationService;
+import io.splashdam.shaded.kafka.raft.internals.KafkaRaftLog;
+import io.splashdam.shaded.kafka.server.common.ApiMessageAndVersion;
+import io.splashdam.shaded.kafka.server.common.Feature;
+import io.splashdam.shaded.kafka.server.fault.FaultHandler;
+import io.splashdam.shaded.kafka.server.fault.LoggingFaultHandler;
+import io.splashdam.shaded.kafka.server.util.KafkaScheduler;
+import io.splashdam.shaded.kafka.server.util.timer.SystemTimer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Runs Kafka's Raft client as a voter or an observer, replays its log, and writes snapshots. Thread-safe once started. */
+public final class RaftNode {
+    private static final String THREADS = "splashdam-raft-";
+
+    /** The maximum time that a leader that shuts down waits for its successor. */
+    private static final int RESIGN_TIMEOUT_MS = 1_000;
+
+    private final NodeIdentity identity;
+    private final ListenerName listener;
+    private final FaultHandler faults;
+    private final Components components;
+    private final LatestImage image = new LatestImage();
+    private final AtomicReference<String> snapshotsDisabled = new AtomicReference<>();
+    private final KafkaRaftClient<ApiMessageAndVersion> client;
+
+    /**
+     * Recovers the metadata log.
+     *
+     * @param faults is called if the node cannot continue
+     * @param components receives all parts that must be closed
+     */
+    public RaftNode(ClusterConfig config, QuorumDirectory directory, FaultHandler faults, Components components)
+            throws IOException {
+        this.faults = faults;
+        this.components = components;
+        identity = directory.identity();
+        listener = new ListenerName(
+                identity.controllers().values().iterator().next().name());
+        var logSettings = new AbstractConfig(MetadataLogConfig.CONFIG_DEF, config.raftSettings(), false);
+        client = createClient(config, openLog(directory.log(), new MetadataLogConfig(logSettings)));
+        components.onClose(client::close);
+        // The log of a static quorum (kraft.version=0) does not contain the voters. Only Apache Kafka has such quorums.
+        Map<Integer, InetSocketAddress> staticVoters = config.controllerListener() == null ? addresses() : Map.of();
+        var votes = new FileQuorumStateStore(
+                directory.log().resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());
+        client.initialize(staticVoters, votes, components.add(new Metrics()), ignored -> {});
+        registerLoader(logSettings);
+    }
+
+    private RaftLog openLog(Path directory, MetadataLogConfig config) throws IOException {
+        var scheduler = new KafkaScheduler(1, true, THREADS + "scheduler-");
+        scheduler.startup();
+        components.onClose(scheduler::shutdown);
+        return components.add(KafkaRaftLog.createLog(
+                Topic.CLUSTER_METADATA_TOPIC_PARTITION,
+                Uuid.METADATA_TOPIC_ID,
+                directory.toFile(),
+                Time.SYSTEM,
+                scheduler,
+                config,
+                identity.nodeId()));
+    }
+
+    private KafkaRaftClient<ApiMessageAndVersion> createClient(ClusterConfig config, RaftLog log) {
+        var quorum = new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, config.raftSettings(), false));
+        var expiration = new TimingWheelExpirationService(components.add(new SystemTimer(THREADS + "expiration")));
+        components.onClose(expiration::shutdown);
+        var network = new KafkaNetworkChannel(
+                Time.SYSTEM,
+                listener,
+                NetworkClients.create(THREADS + identity.nodeId(), quorum.requestTimeoutMs()),
+                quorum.requestTimeoutMs(),
+                "splashdam-raft");
+        network.start();
+        var channel =
+                components.add(new LeaderWatch(network, identity.controllers().keySet(), quorum, Time.SYSTEM));
+        ListenerConfig own = config.controllerListener();
+        var created = new KafkaRaftClient<>(
+                OptionalInt.of(identity.nodeId()),
+                identity.requiredDirectoryId(),
+                MetadataRecordSerde.INSTANCE,
+                channel,
+                log,
+                Time.SYSTEM,
+                expiration,
+                new LogContext("[node " + identity.nodeId() + "] "),
+                own != null,
+                identity.requiredClusterId(),
+                addresses().values(),
+                own == null ? Endpoints.empty() : FirstVoters.endpoints(own.advertised()),
+                Feature.KRAFT_VERSION.supportedVersionRange(),
+                quorum);
+        if (own != null) {
+            channel.watch(created);
+        }
+        return created;
+    }
+
+    private Map<Integer, InetSocketAddress> addresses() {
+        Map<Integer, InetSocketAddress> addresses = new TreeMap<>();
+        identity.controllers()
+                .forEach((id, address) ->
+                        addresses.put(id, InetSocketAddress.createUnresolved(address.host(), address.port())));
+        return addresses;
+    }
+
+    private void registerLoader(AbstractConfig settings) {
+        int nodeId = identity.nodeId();
+        var snapshots = new SnapshotGenerator.Builder(new SnapshotEmitter.Builder()
+                        .setNodeId(nodeId)
+                        .setRaftClient(client)
+                        .build())
+                .setNodeId(nodeId)
+                .setThreadNamePrefix(THREADS)
+                .setFaultHandler(new LoggingFaultHandler("metadata snapshot", () -> {}))
+                .setDisabledReason(snapshotsDisabled)
+                .setMaxBytesSinceLastSnapshot(
+                        settings.getLong(MetadataLogConfig.METADATA_SNAPSHOT_MAX_NEW_RECORD_BYTES_CONFIG))
+                .setMaxTimeSinceLastSnapshotNs(TimeUnit.MILLISECONDS.toNanos(
+                        settings.getLong(MetadataLogConfig.METADATA_SNAPSHOT_MAX_INTERVAL_MS_CONFIG)))
+                .build();
+        var loader = components.add(new MetadataLoader.Builder()
+                .setNodeId(nodeId)
+                .setThreadNamePrefix(THREADS)
+                .setFaultHandler(this::onLoadFault)
+                .setHighWaterMarkAccessor(client::highWatermark)
+                .build());
+        // The loader closes its publishers.
+        loader.installPublishers(List.of(image, snapshots)).join();
+        client.register(loader);
+    }
+
+    /** The loader skips a record that it cannot replay. Its later images are wrong, and must be neither used nor stored. */
+    private RuntimeException onLoadFault(String message, @Nullable Throwable cause) {
+        snapshotsDisabled.set(message);
+        image.freeze();
+        return faults.handleFault(message, cause);
+    }
+
+    /** Starts the thread of the Raft client. A leader resigns when the components are closed. */
+    public void start() {
+        Thread thread = TaskThread.daemon(THREADS + "io", this::poll);
+        thread.start();
+        components.onClose(() -> {
+            var unused = client.shutdown(isMajorityStopped(true) ? 0 : RESIGN_TIMEOUT_MS);
+            thread.join();
+        });
+    }
+
+    private void poll() {
+        try {
+            while (client.isRunning()) {
+                client.poll();
+            }
+        } catch (RuntimeException | Error e) {
+            var unused = faults.handleFault("the metadata log cannot be replicated", e);
+        }
+    }
+
+    /** Returns the ids of this node and its cluster. */
+    public NodeIdentity identity() {
+        return identity;
+    }
+
+    /** Returns Kafka's Raft client. */
+    public KafkaRaftClient<ApiMessageAndVersion> client() {
+        return client;
+    }
+
+    /** Returns the committed metadata. */
+    public LatestImage image() {
+        return image;
+    }
+
+    /** Passes a request of the Raft protocol to the client. */
+    public CompletableFuture<ApiMessage> handle(RequestHeader header, ApiMessage request) {
+        var inbound = new RaftRequest.Inbound(
+                listener, header.correlationId(), header.apiVersion(), request, Time.SYSTEM.milliseconds());
+        return client.handle(inbound).thenApply(RaftResponse.Outbound::data).toCompletableFuture();
+    }
+
+    /** Returns the active controller, or nothing during an election. */
+    public Optional<Node> leader() {
+        OptionalInt id = client.leaderAndEpoch().leaderId();
+        return id.isPresent() ? client.voterNode(id.getAsInt(), listener) : Optional.empty();
+    }
+
+    /** Returns the current voters. The client does not list them, so all known controllers are looked up. */
+    public List<Node> voters() {
+        Set<Integer> ids = new TreeSet<>(identity.controllers().keySet());
+        ids.addAll(image.get().cluster().controllers().keySet());
+        return ids.stream()
+                .flatMap(id -> client.voterNode(id, listener).stream())
+                .toList();
+    }
+
+    /** Returns whether so many voters refuse connections that nothing can be committed. Blocks while it connects. */
+    public boolean isMajorityStopped() {
+        return isMajorityStopped(false);
+    }
+
+    private boolean isMajorityStopped(boolean isStopping) {
+        List<Node> voters = voters();
+        long stopped = voters.stream()
+                .filter(voter -> voter.id() == identity.nodeId() ? isStopping : Ports.isRefused(voter))
+                .count();
+        return 2 * stopped >= voters.size();
+    }
+}

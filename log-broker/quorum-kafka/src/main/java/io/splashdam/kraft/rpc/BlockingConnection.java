@@ -1,0 +1,96 @@
+package io.splashdam.kraft.rpc;
+
+import io.splashdam.config.Endpoint;
+import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
+import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData;
+import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.requests.AbstractResponse;
+import io.splashdam.shaded.kafka.common.requests.RequestHeader;
+import io.splashdam.shaded.kafka.common.requests.RequestUtils;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+
+/** Sends single requests to a broker or controller while a node starts. Not thread-safe. */
+public final class BlockingConnection implements AutoCloseable {
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int READ_TIMEOUT_MS = 3_000;
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
+    /** The first version with features and tagged fields. */
+    private static final short API_VERSIONS_VERSION = 3;
+
+    private final Socket socket = new Socket();
+    private final ApiVersionsResponseData versions;
+
+    /**
+     * Connects and asks for the versions.
+     *
+     * @throws ProtocolException if the other side does not speak Kafka's protocol in plain text
+     */
+    public BlockingConnection(Endpoint address) throws IOException {
+        try {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MS);
+            socket.setSoTimeout(READ_TIMEOUT_MS);
+            var request = new ApiVersionsRequestData()
+                    .setClientSoftwareName("splashdam")
+                    .setClientSoftwareVersion("unknown");
+            versions = (ApiVersionsResponseData) exchange(request, API_VERSIONS_VERSION);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** Returns the response to ApiVersions. */
+    public ApiVersionsResponseData versions() {
+        return versions;
+    }
+
+    /**
+     * Sends a request and waits for the response.
+     *
+     * @throws ProtocolException if the other side does not support the version
+     */
+    public ApiMessage send(ApiMessage request, int version) throws IOException {
+        var supported = versions.apiKeys().find(request.apiKey());
+        if (supported == null || supported.maxVersion() < version) {
+            throw new ProtocolException(
+                    "it does not support " + ApiKeys.forId(request.apiKey()).name + " version " + version);
+        }
+        return exchange(request, (short) version);
+    }
+
+    private ApiMessage exchange(ApiMessage request, short version) throws IOException {
+        var header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "splashdam", 0);
+        ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, version);
+        byte[] frame = new byte[Integer.BYTES + bytes.remaining()];
+        ByteBuffer.wrap(frame).putInt(bytes.remaining()).put(bytes);
+        socket.getOutputStream().write(frame);
+        try {
+            return AbstractResponse.parseResponse(readFrame(), header).data();
+        } catch (RuntimeException e) {
+            throw new ProtocolException("its response is not valid in Kafka's protocol");
+        }
+    }
+
+    private ByteBuffer readFrame() throws IOException {
+        var in = new DataInputStream(socket.getInputStream());
+        int length = in.readInt();
+        if (length < 0 || length > MAX_RESPONSE_BYTES) {
+            throw new ProtocolException("it requires TLS, or does not speak Kafka's protocol");
+        }
+        byte[] frame = new byte[length];
+        in.readFully(frame);
+        return ByteBuffer.wrap(frame);
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,155 @@
+package io.splashdam.kraft.rpc;
+
+import io.splashdam.kraft.concurrent.TaskThread;
+import io.splashdam.shaded.kafka.clients.ClientRequest;
+import io.splashdam.shaded.kafka.clients.ClientResponse;
+import io.splashdam.shaded.kafka.clients.NetworkClient;
+import io.splashdam.shaded.kafka.common.Node;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.protocol.Errors;
+import io.splashdam.shaded.kafka.common.requests.AbstractRequest;
+import io.splashdam.shaded.kafka.common.requests.AbstractResponse;
+import io.splashdam.shaded.kafka.common.utils.Time;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the active controller, one at a time and in order. A thread of its own owns the connection and
+ * completes the futures. They fail with a {@link TimeoutException} if no active controller has answered; the request may
+ * have taken effect nevertheless.
+ */
+public final class ControllerChannel implements AutoCloseable {
+    private static final int MAX_QUEUED_REQUESTS = 10_000;
+
+    /** The interval at which a waiting request looks for a new controller, and the delay after a failure. */
+    private static final long RETRY_MS = 20;
+
+    private static final long IDLE_POLL_MS = 60_000;
+
+    private final BlockingQueue<Call> queue = new LinkedBlockingQueue<>(MAX_QUEUED_REQUESTS);
+    private final Supplier<Optional<Node>> activeController;
+    private final int timeoutMs;
+    private final NetworkClient client;
+    private final Thread thread;
+    private volatile boolean isClosed;
+
+    private record Call(
+            AbstractRequest.Builder<?> request,
+            boolean isRetried,
+            long deadlineMs,
+            CompletableFuture<ApiMessage> response) {}
+
+    /**
+     * Starts the thread.
+     *
+     * @param timeoutMs the time after which a request fails, including its time in the queue
+     */
+    public ControllerChannel(String name, Supplier<Optional<Node>> activeController, int timeoutMs) {
+        this.activeController = activeController;
+        this.timeoutMs = timeoutMs;
+        client = NetworkClients.create(name, timeoutMs);
+        thread = TaskThread.daemon(name, this::run);
+        thread.start();
+    }
+
+    /** Sends a request, and repeats it if the controller changes or the connection is lost. */
+    public CompletableFuture<ApiMessage> send(AbstractRequest.Builder<?> request) {
+        return enqueue(request, true);
+    }
+
+    /** Sends a request at most once. An error in the response therefore means that the request had no effect. */
+    public CompletableFuture<ApiMessage> sendOnce(AbstractRequest.Builder<?> request) {
+        return enqueue(request, false);
+    }
+
+    private CompletableFuture<ApiMessage> enqueue(AbstractRequest.Builder<?> request, boolean isRetried) {
+        var call = new Call(request, isRetried, Time.SYSTEM.hiResClockMs() + timeoutMs, new CompletableFuture<>());
+        if (!queue.offer(call) || isClosed) {
+            fail(call);
+        } else {
+            client.wakeup();
+        }
+        return call.response();
+    }
+
+    private void run() {
+        while (!isClosed) {
+            Call call = queue.poll();
+            if (call == null) {
+                poll(IDLE_POLL_MS);
+                continue;
+            }
+            try {
+                complete(call);
+            } catch (RuntimeException e) {
+                call.response().completeExceptionally(e);
+            }
+        }
+        List.copyOf(queue).forEach(ControllerChannel::fail);
+        client.close();
+    }
+
+    private void complete(Call call) {
+        boolean maySend = true;
+        while (maySend && isPending(call)) {
+            Node controller = activeController.get().orElse(null);
+            if (controller != null && client.ready(controller, Time.SYSTEM.milliseconds())) {
+                AbstractResponse response = exchange(call, controller);
+                if (response != null && !response.errorCounts().containsKey(Errors.NOT_CONTROLLER)) {
+                    call.response().complete(response.data());
+                    return;
+                }
+                maySend = call.isRetried();
+            }
+            poll(RETRY_MS);
+        }
+        fail(call);
+    }
+
+    /** Returns the response, or null if there is none. Stops waiting as soon as another controller has been elected. */
+    private @Nullable AbstractResponse exchange(Call call, Node controller) {
+        long nowMs = Time.SYSTEM.milliseconds();
+        ClientRequest request = client.newClientRequest(controller.idString(), call.request(), nowMs, true);
+        client.send(request, nowMs);
+        while (isPending(call) && activeController.get().orElse(controller).equals(controller)) {
+            for (ClientResponse response : poll(RETRY_MS)) {
+                if (response.requestHeader().correlationId() == request.correlationId()) {
+                    if (response.versionMismatch() != null) {
+                        throw response.versionMismatch();
+                    }
+                    return response.responseBody();
+                }
+            }
+        }
+        client.disconnect(controller.idString());
+        return null;
+    }
+
+    private boolean isPending(Call call) {
+        return !isClosed && Time.SYSTEM.hiResClockMs() < call.deadlineMs();
+    }
+
+    private List<ClientResponse> poll(long maxWaitMs) {
+        return client.poll(maxWaitMs, Time.SYSTEM.milliseconds());
+    }
+
+    private static void fail(Call call) {
+        call.response()
+                .completeExceptionally(new TimeoutException(
+                        "No active controller has answered. Check that a majority of the controllers is running."));
+    }
+
+    /** Fails all pending requests and ends the thread. */
+    @Override
+    public void close() throws InterruptedException {
+        isClosed = true;
+        client.wakeup();
+        thread.join();
+    }
+}
