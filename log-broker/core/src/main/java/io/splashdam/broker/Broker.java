@@ -152,7 +152,7 @@ public final class Broker implements AutoCloseable {
                         () -> config().storage().producerIdExpirationMs())
                 .every(config.storage().retentionCheckIntervalMs(), timer);
         mode.serveBackups(storage, timer);
-        monitoring.onComponentsStarted(directory, ring, groups(), transactions());
+        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane);
     }
 
     /**

@@ -121,15 +121,23 @@ final class BrokerMonitoring {
     }
 
     void onComponentsStarted(
-            LogDirectory directory, Ring ring, GroupCoordinator coordinator, TransactionCoordinator transactions) {
+            LogDirectory directory,
+            Ring ring,
+            GroupCoordinator coordinator,
+            TransactionCoordinator transactions,
+            @Nullable ControlPlane controlPlane) {
         groups.setCoordinator(coordinator, config.group().pendingMaxBytes());
         metrics.add(topics);
-        metrics.add(new LogMetrics(directory, partitions, image));
+        metrics.add(new LogMetrics(
+                directory, partitions, image, () -> controlPlane == null || controlPlane.isActiveController()));
         metrics.add(new RingMetrics(ring));
         metrics.add(groups);
         long transactionBytes = config.transaction().pendingMaxBytes();
         metrics.add(page ->
                 page.bound("transaction.coordinator.pending.max.bytes", transactions.pendingBytes(), transactionBytes));
+        if (controlPlane != null) {
+            status.onJoined(controlPlane);
+        }
         status.setPhase(BrokerStatus.Phase.RECOVERED);
     }
 

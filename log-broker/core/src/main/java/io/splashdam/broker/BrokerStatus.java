@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerStatus {
     private volatile Phase phase = Phase.STARTING;
     private volatile @Nullable LogDirectory directory;
+    private volatile @Nullable ControlPlane controlPlane;
 
     /** Lists the phases of a broker's life, in this order. {@code STOPPING} may follow any other phase. */
     public enum Phase {
@@ -38,6 +39,10 @@ public final class BrokerStatus {
     void onDirectoryOpened(LogDirectory opened) {
         directory = opened;
         phase = Phase.RECOVERING;
+    }
+
+    void onJoined(ControlPlane joined) {
+        controlPlane = joined;
     }
 
     void setPhase(Phase next) {
@@ -83,6 +88,13 @@ public final class BrokerStatus {
             problems.add(new Problem(
                     Kind.WRITES_REFUSED,
                     "writes are rejected, reads continue: " + refused + "; free some space on the disk"));
+        }
+        ControlPlane cluster = controlPlane;
+        if (phase == Phase.READY && cluster != null && !cluster.hasSession()) {
+            problems.add(
+                    new Problem(
+                            Kind.CONTROLLER_SESSION_LOST,
+                            "the controller has fenced this broker or does not respond; check the network, and that most controllers are running"));
         }
         return problems;
     }

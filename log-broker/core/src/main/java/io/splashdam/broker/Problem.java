@@ -20,7 +20,9 @@ public record Problem(Kind kind, String reason) {
         /** The data directory does not exist any more, or is mounted read-only. */
         DATA_DIRECTORY_UNWRITABLE("data.directory.unwritable", false),
         /** Writes fail because the disk is full, a quota is exceeded, or no file descriptor is available. */
-        WRITES_REFUSED("writes.refused", false);
+        WRITES_REFUSED("writes.refused", false),
+        /** The broker is fenced or cannot reach the active controller, so its metadata may be outdated. */
+        CONTROLLER_SESSION_LOST("controller.session.lost", false);
 
         private final String label;
         private final boolean needsRestart;

@@ -11,6 +11,7 @@ import io.splashdam.log.segment.LogSlice;
 import io.splashdam.log.segment.TimestampedOffset;
 import io.splashdam.producer.ProducerStates;
 import io.splashdam.producer.SequenceCheck;
+import io.splashdam.producer.UnknownProducers;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.EndTransactionMarker;
 import io.splashdam.replication.Watermarks;
@@ -54,6 +55,7 @@ public final class Partition {
     private final Set<ProgressListener> progressListeners = ConcurrentHashMap.newKeySet();
     private final BatchView view = new BatchView();
     private final Admission admission = new Admission();
+    private final UnknownProducers unknownProducers = new UnknownProducers();
 
     private volatile TrafficListener traffic = TrafficListener.NONE;
 
@@ -267,6 +269,9 @@ public final class Partition {
             }
             return producers.checkMarker(
                     view.producerId(), view.producerEpoch(), marker.coordinatorEpoch(), rule == AppendRule.MARKER_V2);
+        }
+        if (isReplicated && !view.isTransactional() && !producers.isKnown(view.producerId())) {
+            return unknownProducers.check(view.producerId(), view.baseSequence());
         }
         SequenceCheck check = producers.check(view, rule == AppendRule.VERIFIED_V2);
         boolean needsTransaction = view.isTransactional() && !rule.isVerified();

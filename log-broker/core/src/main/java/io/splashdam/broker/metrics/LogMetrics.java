@@ -1,17 +1,22 @@
 package io.splashdam.broker.metrics;
 
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.observe.MetricPage;
 import io.splashdam.observe.MetricPage.Family;
 import io.splashdam.observe.MetricSource;
+import io.splashdam.partition.Leadership;
 import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Provides metrics of topics and partitions, read from the logs when the page is requested. */
-public record LogMetrics(LogDirectory directory, Partitions partitions, Supplier<ClusterImage> image)
+public record LogMetrics(
+        LogDirectory directory, Partitions partitions, Supplier<ClusterImage> image, BooleanSupplier isActiveController)
         implements MetricSource {
     @Override
     public void writeTo(MetricPage page) {
@@ -19,16 +24,18 @@ public record LogMetrics(LogDirectory directory, Partitions partitions, Supplier
         page.gauge("kafka_server_replicamanager_partitioncount", "Partitions on this broker (PartitionCount).")
                 .add(counts.partitions);
         page.gauge("kafka_server_replicamanager_leadercount", "Partitions that this node leads (LeaderCount).")
-                .add(counts.partitions - counts.offline);
+                .add(counts.leaders);
         page.gauge(
                         "kafka_server_replicamanager_underreplicatedpartitions",
-                        "Always 0, because each partition has a single replica.")
-                .add(0);
+                        "Partitions that this node leads with a replica out of sync (UnderReplicatedPartitions).")
+                .add(counts.underReplicated);
         page.gauge(
                         "kafka_server_replicamanager_underminisrpartitioncount",
-                        "Always 0, because min.insync.replicas is capped at the number of replicas"
+                        "Partitions that this node leads with fewer in-sync replicas than min.insync.replicas"
                                 + " (UnderMinIsrPartitionCount).")
-                .add(0);
+                .add(counts.underMinIsr);
+        page.gauge("splashdam_replication_waiting_appends", "Flushed appends that wait for followers.")
+                .add(counts.waitingAppends);
         page.gauge(
                         "kafka_server_replicamanager_offlinereplicacount",
                         "Partitions whose segments could not be forced to disk; a restart recovers them"
@@ -38,14 +45,14 @@ public record LogMetrics(LogDirectory directory, Partitions partitions, Supplier
                 .add(directory.isFailed() ? 1 : 0);
         page.gauge(
                         "kafka_controller_kafkacontroller_activecontrollercount",
-                        "Always 1, because this node is the controller.")
-                .add(1);
+                        "1 if this node is the active controller (ActiveControllerCount).")
+                .add(isActiveController.getAsBoolean() ? 1 : 0);
         page.gauge("kafka_controller_kafkacontroller_globaltopiccount", "Topics (GlobalTopicCount).")
                 .add(image.get().topics().size());
         page.gauge("kafka_controller_kafkacontroller_globalpartitioncount", "Partitions (GlobalPartitionCount).")
                 .add(globalPartitions());
         page.gauge("kafka_controller_kafkacontroller_offlinepartitionscount", "Partitions without a leader.")
-                .add(counts.offline);
+                .add(image.get().isCluster() ? leaderless() : counts.offline);
         page.bound("log open files", directory.openFileCount(), directory.maxOpenFiles());
         page.counter(
                         "splashdam_log_forced_closes_total",
@@ -57,6 +64,20 @@ public record LogMetrics(LogDirectory directory, Partitions partitions, Supplier
     private static final class Counts {
         private long partitions;
         private long offline;
+        private long leaders;
+        private long underReplicated;
+        private long underMinIsr;
+        private long waitingAppends;
+
+        void addLeader(@Nullable Leadership leadership) {
+            leaders++;
+            if (leadership != null) {
+                PartitionImage state = leadership.state();
+                underReplicated += state.isr().size() < state.replicas().size() ? 1 : 0;
+                underMinIsr += leadership.isUnderMinIsr() ? 1 : 0;
+                waitingAppends += leadership.waitingAppends();
+            }
+        }
     }
 
     private Counts partitionLines(MetricPage page) {
@@ -76,9 +97,21 @@ public record LogMetrics(LogDirectory directory, Partitions partitions, Supplier
             start.addDetail(partition.startOffset(), labels);
             segments.addDetail(partition.log().segmentCount(), labels);
             counts.partitions++;
+            if (partition.isLeader()
+                    && !partition.isClosed()
+                    && !partition.log().isFailed()) {
+                counts.addLeader(partition.leadership());
+            }
             counts.offline += partition.log().isFailed() ? 1 : 0;
         }
         return counts;
+    }
+
+    private long leaderless() {
+        return image.get().topics().stream()
+                .flatMap(topic -> topic.assignment().stream())
+                .filter(state -> state.leader() == PartitionImage.NO_LEADER)
+                .count();
     }
 
     private long globalPartitions() {
