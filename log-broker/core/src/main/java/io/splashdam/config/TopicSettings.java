@@ -386,7 +386,7 @@ final class TopicSettings {
             Setting.bool(
                     "unclean.leader.election.enable",
                     false,
-                    "Whether a replica that is not in sync can become the leader, which can lose records." + NOT_YET),
+                    "Whether a replica that is not in sync can become the leader, which can lose records."),
             "unclean.leader.election.enable");
 
     /**
