@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,11 +53,17 @@ final class Replication implements MetadataListener, AutoCloseable {
     private final Replicas replicas;
     private final LeaderServices leaderServices;
     private final ReplicaFetcher.Services fetcherServices;
-    private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
+    private final Map<FetcherId, ReplicaFetcher> fetchers = new LinkedHashMap<>();
     private volatile ClusterImage image;
     private long checkpointedMs;
     private boolean isClosed;
     private boolean hasFailed;
+
+    /**
+     * Internal topics have fetchers of their own. Commits then do not wait for large responses, and the fetches of other topics
+     * do not visit their many partitions.
+     */
+    private record FetcherId(int leader, boolean isInternal) {}
 
     /**
      * The components that are notified.
@@ -190,7 +195,11 @@ final class Replication implements MetadataListener, AutoCloseable {
         Partition follower = Partition.follower(closed.log(), state.leaderEpoch(), closed.committed());
         partitions.put(follower);
         if (state.leader() != PartitionImage.NO_LEADER) {
-            fetchers.computeIfAbsent(state.leader(), id -> new ReplicaFetcher(id, fetcherServices))
+            boolean isInternal =
+                    Objects.requireNonNull(image.topic(follower.topicId())).isInternal();
+            fetchers.computeIfAbsent(
+                            new FetcherId(state.leader(), isInternal),
+                            id -> new ReplicaFetcher(id.leader(), fetcherServices))
                     .add(follower, minFetchOffset);
         }
     }

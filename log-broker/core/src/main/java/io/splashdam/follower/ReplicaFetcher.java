@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches all partitions that one broker leads and this broker follows. The next request is sent when the records of the
+ * Fetches partitions that one broker leads and this broker follows. The next request is sent when the records of the
  * previous one are flushed, because its offsets acknowledge them. A replica is dropped when its partition is closed.
  *
  * <p>Methods are synchronized, because network threads, the ring and the scheduler call them in turns. None blocks.

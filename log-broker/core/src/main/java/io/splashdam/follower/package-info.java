@@ -1,5 +1,5 @@
 /**
- * Copies the logs of leaders to the replicas of this broker. There is one fetcher per leader. It has no thread: each step
+ * Copies the logs of leaders to the replicas of this broker. A fetcher serves one leader. It has no thread: each step
  * runs on the thread that has finished the step before.
  *
  * <pre>

@@ -40,11 +40,6 @@ public final class ProducerStates {
     /** The state of an entry before the group; {@code before} is null if the producer was new. */
     private record Saved(long producerId, @Nullable ProducerEntry before) {}
 
-    /** Returns whether the partition has state for a producer. */
-    public boolean isKnown(long producerId) {
-        return producers.get(producerId) != null;
-    }
-
     /** Returns the number of producers. */
     public int producerCount() {
         return producers.size();

@@ -65,7 +65,7 @@ final class DelayedFetch implements ProgressListener {
             return;
         }
         try {
-            if (read.tryRead()) {
+            if (read.mayComplete() && read.tryRead()) {
                 complete();
             }
         } catch (RuntimeException | Error unexpected) {

@@ -41,6 +41,10 @@ final class FetchRead {
     private final int maxBytes;
     private final int minBytes;
     private final List<PartitionRead> reads;
+
+    /** The partition of each element of {@link #wanted} at the last read, or null if this broker was not its leader. */
+    private final @Nullable Partition[] leaders;
+
     private boolean isFirstRead = true;
 
     FetchRead(
@@ -63,6 +67,7 @@ final class FetchRead {
         this.maxBytes = Math.min(request.maxBytes(), context.config().fetch().maxBytes());
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.reads = new ArrayList<>(wanted.size());
+        this.leaders = new Partition[wanted.size()];
     }
 
     int maxWaitMs() {
@@ -77,13 +82,25 @@ final class FetchRead {
     /** Returns the existing partitions, which may receive further records. */
     List<Partition> partitions() {
         List<Partition> partitions = new ArrayList<>(wanted.size());
-        for (FetchRequest.FetchPartition each : wanted) {
-            Partition partition = find(each);
+        for (Partition partition : leaders) {
             if (partition != null) {
                 partitions.add(partition);
             }
         }
         return partitions;
+    }
+
+    /** Returns false if another read would still find neither records nor an error. It only compares offsets. */
+    boolean mayComplete() {
+        for (int i = 0; i < leaders.length; i++) {
+            Partition partition = leaders[i];
+            if (partition == null
+                    || partition.isClosed()
+                    || wanted.get(i).fetchOffset() < partition.readableEnd(isolation)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads all partitions. Returns whether the response can be sent now. If not, releases what was read. */
@@ -102,8 +119,10 @@ final class FetchRead {
         long bytes = 0;
         boolean isUrgent = false;
         boolean isAnyHere = false;
-        for (FetchRequest.FetchPartition each : wanted) {
+        for (int i = 0; i < leaders.length; i++) {
+            FetchRequest.FetchPartition each = wanted.get(i);
             Partition partition = find(each);
+            leaders[i] = partition;
             if (partition == null) {
                 ErrorCode error = context.errorOfMissing(each.topic(), each.partition());
                 reads.add(PartitionRead.unknown(each, error));
@@ -154,9 +173,9 @@ final class FetchRead {
         }
         List<FetchedPartition> responses = new ArrayList<>(reads.size());
         try {
-            List<NodeEndpoint> leaders = addTo(responses);
+            List<NodeEndpoint> endpoints = addTo(responses);
             int sessionId = session == null ? FetchSession.NO_SESSION : session.id();
-            return FetchResponse.encode(decoded.header(), 0, ErrorCode.NONE, sessionId, responses, leaders);
+            return FetchResponse.encode(decoded.header(), 0, ErrorCode.NONE, sessionId, responses, endpoints);
         } catch (RuntimeException | Error outOfMemory) {
             responses.forEach(FetchedPartition::release);
             throw outOfMemory;
@@ -169,7 +188,7 @@ final class FetchRead {
      * Adds the results of all partitions to {@code responses}. Returns the addresses of the leaders that they name.
      */
     private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
-        List<NodeEndpoint> leaders = new ArrayList<>();
+        List<NodeEndpoint> endpoints = new ArrayList<>();
         int copiedBytes = 0;
         for (PartitionRead read : reads) {
             boolean mayCopy = copiedBytes < MAX_COPIED_BYTES;
@@ -178,22 +197,22 @@ final class FetchRead {
             timedRequest.error(response.error());
             if (response.error() == ErrorCode.FENCED_LEADER_EPOCH
                     || response.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-                nameLeader(response, leaders);
+                nameLeader(response, endpoints);
             }
             if (session == null || session.updateSent(response) || !isIncremental) {
                 responses.add(response);
             }
         }
-        return leaders;
+        return endpoints;
     }
 
-    private void nameLeader(FetchedPartition response, List<NodeEndpoint> leaders) {
+    private void nameLeader(FetchedPartition response, List<NodeEndpoint> endpoints) {
         PartitionImage state = context.stateOf(response.topic(), response.partition());
         NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
         if (state != null && leader != null) {
             response.currentLeader(state.leader(), state.leaderEpoch());
-            if (!leaders.contains(leader)) {
-                leaders.add(leader);
+            if (!endpoints.contains(leader)) {
+                endpoints.add(leader);
             }
         }
     }
