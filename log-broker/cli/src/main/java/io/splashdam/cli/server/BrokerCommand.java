@@ -9,19 +9,15 @@ import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.StopSignal;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.BrokerConfigSources;
 import io.splashdam.config.ClusterConfig;
-import io.splashdam.config.ConfigException;
 import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
-import io.splashdam.failure.FailureText;
 import io.splashdam.log.disk.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -34,7 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /**
  * Implements {@code splashdam broker}, which starts a broker, prints a line when it is ready, and stops it cleanly on
@@ -69,49 +65,8 @@ import picocli.CommandLine.Option;
 public final class BrokerCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    private static final String DEFAULT_DATA = "./splashdam-data";
-    private static final String FORMAT_FILE = "splashdam.properties";
-
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "Data directory (default: log.dirs of the settings, or " + DEFAULT_DATA + ").")
-    private @Nullable String givenData;
-
-    @Option(
-            names = "--listen",
-            paramLabel = "HOST:PORT",
-            description = "Address for Kafka clients (default: 127.0.0.1:9092; port 0: any free port); repeatable.")
-    private List<String> listen = new ArrayList<>();
-
-    @Option(names = "--config", paramLabel = "FILE", description = "A properties file with settings.")
-    private @Nullable Path configFile;
-
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "One setting; repeatable.")
-    private List<String> settings = new ArrayList<>();
-
-    @Option(names = "--node-id", paramLabel = "N", description = "The broker's node id (default: 1).")
-    private @Nullable Integer nodeId;
-
-    @Option(
-            names = "--console",
-            paramLabel = "HOST:PORT",
-            description = "Address of the HTTP server for /health, /ready and /metrics (default: none).")
-    private @Nullable String console;
-
-    @Option(
-            names = "--quorum",
-            paramLabel = "ID@HOST:PORT,…",
-            description = "Form a cluster of these nodes, including this one. The ports are for their controllers."
-                    + " Give all nodes the same list.")
-    private @Nullable String quorum;
-
-    @Option(
-            names = "--join",
-            paramLabel = "HOST:PORT,…",
-            description = "Join the cluster of this broker or controller, as a broker only."
-                    + " The cluster may be one of Apache Kafka.")
-    private @Nullable String join;
+    @Mixin
+    private final BrokerOptions options = new BrokerOptions();
 
     /** Creates the command. */
     public BrokerCommand(Terminal terminal) {
@@ -120,14 +75,9 @@ public final class BrokerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        BrokerConfig config = config();
+        BrokerConfig config = options.config(terminal);
         config.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
-        String configured = config.dataDirectory();
-        Path data = Path.of(configured == null ? DEFAULT_DATA : configured);
-        if (givenData == null) {
-            requireNoOtherData(data);
-        }
-        makeDirectory(data);
+        Path data = options.dataDirectory(config);
         var stopped = new CompletableFuture<Void>();
         try (var signal = new StopSignal(() -> stopped.complete(null))) {
             ClusterConfig cluster = config.cluster();
@@ -199,106 +149,6 @@ public final class BrokerCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.FAILED, reason, "");
         }
         terminal.err().println("stopping");
-    }
-
-    /**
-     * Fails if the settings select an empty directory although the default directory contains data. Otherwise a new
-     * setting, for example in the environment, would seem to have deleted all topics.
-     */
-    private static void requireNoOtherData(Path data) {
-        if (!Files.exists(data.resolve(FORMAT_FILE)) && Files.exists(Path.of(DEFAULT_DATA, FORMAT_FILE))) {
-            throw CommandFailure.usage(
-                    "log.dirs=" + data + " is empty, but " + DEFAULT_DATA + " contains the data of a broker",
-                    "choose one of them with --data");
-        }
-    }
-
-    private void addClusterFlags(BrokerConfigSources sources) {
-        if (quorum != null && join != null) {
-            throw CommandFailure.usage(
-                    "--quorum and --join cannot be combined",
-                    "use --quorum for a node with a controller, and --join for one without");
-        }
-        if ((quorum != null && quorum.isBlank()) || (join != null && join.isBlank())) {
-            throw CommandFailure.usage(
-                    "--quorum or --join has no addresses", "add them, or omit the option to run a single node");
-        }
-        if (quorum != null) {
-            sources.flag("controller.quorum.voters", quorum, "--quorum");
-        }
-        if (join != null) {
-            sources.flag("controller.quorum.bootstrap.servers", join, "--join");
-            sources.flag("process.roles", "broker", "--join");
-        }
-    }
-
-    private BrokerConfig config() {
-        var sources = new BrokerConfigSources();
-        try {
-            if (configFile != null) {
-                sources.file(configFile);
-            }
-            sources.environment(System.getenv());
-            settings.forEach(sources::set);
-            if (givenData != null) {
-                sources.flag("log.dirs", directory(givenData), "--data");
-            }
-            if (!listen.isEmpty()) {
-                sources.flag("listeners", listeners(listen), "--listen");
-            }
-            if (console != null) {
-                sources.flag("console.listener", console, "--console");
-            }
-            if (nodeId != null) {
-                sources.flag("node.id", String.valueOf(nodeId), "--node-id");
-            }
-            addClusterFlags(sources);
-            return sources.load();
-        } catch (ConfigException e) {
-            if (e.count() == 1) {
-                throw CommandFailure.usage(e.getMessage(), "");
-            }
-            e.getMessage().lines().forEach(line -> terminal.err().println("error: " + line));
-            throw CommandFailure.usage(e.count() + " settings cannot be used", "see the lines above");
-        }
-    }
-
-    private static String directory(String data) {
-        if (data.startsWith("-")) {
-            throw CommandFailure.usage(
-                    "--data " + data + " looks like a flag", "if it is a directory, write ./" + data);
-        }
-        return data;
-    }
-
-    /**
-     * Returns the value of the setting {@code listeners}. The first listener is called PLAINTEXT, the next PLAINTEXT_2
-     * and so on.
-     */
-    private static String listeners(List<String> addresses) {
-        List<String> listeners = new ArrayList<>();
-        for (String address : addresses) {
-            String name = listeners.isEmpty() ? "PLAINTEXT" : "PLAINTEXT_" + (listeners.size() + 1);
-            listeners.add(name + "://" + address);
-        }
-        return String.join(",", listeners);
-    }
-
-    private static void makeDirectory(Path data) {
-        try {
-            Files.createDirectories(data);
-        } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "--data " + data + ": cannot create this directory (" + FailureText.of(e) + ")",
-                    "choose a directory that this user can write to");
-        }
-        if (!Files.isWritable(data)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "--data " + data + ": this user cannot write to the directory",
-                    "change its permissions or choose another");
-        }
     }
 
     private static FileDisk disk(Path data) {
