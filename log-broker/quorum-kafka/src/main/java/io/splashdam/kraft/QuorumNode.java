@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,8 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
 
     /** Below the 30 s after which Kafka's clients give up a request, so that they receive the reason. */
     private static final int REQUEST_TIMEOUT_MS = 15_000;
+
+    private static final long RECHECK_MS = 1_000;
 
     private final Components components = new Components();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
@@ -62,12 +65,14 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         var directory = components.add(new QuorumDirectory(disk, config.nodeId()));
         try {
             directory.load();
-            ControllerListener listener = discover(directory, clock);
+            var discovery = new Discovery(cluster, directory, clock, waiting);
+            ControllerListener listener = openListener(discovery);
+            discovery.run();
             raft = new RaftNode(cluster, directory, this::onFault, components);
             requests = components.add(new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS));
             startController(listener);
             raft.start();
-            awaitMetadata();
+            awaitMetadata(discovery);
             if (cluster.controllerListener() == null && !directory.hasBrokerData()) {
                 checkFirstJoin(directory);
             }
@@ -79,13 +84,13 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             throw new IOException("the metadata in " + directory.log() + " cannot be opened: " + FailureText.of(e), e);
         }
         log.info(EventLine.of("cluster.joined")
-                .with("cluster", raft.identity().requiredClusterId())
+                .with("cluster.id", raft.identity().requiredClusterId())
                 .with("controllers", Formation.text(raft.identity().controllers()))
                 .toString());
     }
 
     /** All ports are tried first, so that a node that cannot run does not become part of a cluster. */
-    private ControllerListener discover(QuorumDirectory directory, InstantSource clock) throws IOException {
+    private ControllerListener openListener(Discovery discovery) throws IOException {
         for (ListenerConfig listener : config.network().listeners()) {
             Ports.requireFree(listener.bind());
         }
@@ -93,13 +98,11 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         if (console != null && cluster.isBroker()) {
             Ports.requireFree(console);
         }
-        var discovery = new Discovery(cluster, directory, clock, waiting);
         var listener = new ControllerListener(discovery::status);
         ListenerConfig own = cluster.controllerListener();
         if (own != null) {
             components.onClose(listener.open(own.bind()));
         }
-        discovery.run();
         return listener;
     }
 
@@ -121,11 +124,15 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                 .send();
     }
 
-    private void awaitMetadata() throws IOException {
-        waiting.until(
-                raft.image().when(image -> image.features().metadataVersion().isPresent()),
-                "there is no metadata yet; it requires a majority of "
-                        + Formation.text(raft.identity().controllers()));
+    private void awaitMetadata(Discovery discovery) throws IOException {
+        var loaded =
+                raft.image().when(image -> image.features().metadataVersion().isPresent());
+        String reason = "there is no metadata yet; it requires a majority of "
+                + Formation.text(raft.identity().controllers());
+        while (!waiting.until(
+                loaded.thenApply(image -> true).completeOnTimeout(false, RECHECK_MS, TimeUnit.MILLISECONDS), reason)) {
+            discovery.recheck();
+        }
     }
 
     /** Later starts are not checked, because the cluster then depends on this broker's replicas. */

@@ -3,9 +3,12 @@ package io.splashdam.shaded.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
+import io.splashdam.shaded.kafka.raft.RaftClient;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -13,6 +16,8 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -21,20 +26,29 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * Compares the relocated classes in this repository with the release of Apache Kafka on Maven Central. The jar in
- * {@code log-broker/kafka-relocated} therefore contains nothing that is not Kafka's, and cannot be older than {@code kafka.version}.
+ * Compares the relocated classes in this repository with the release of Apache Kafka on Maven Central. The jars in
+ * {@code log-broker/kafka-relocated} therefore contain nothing that is not Kafka's, and cannot be older than {@code kafka.version}.
  */
 class RelocatedClassesTest {
     @Test
-    void everyRelocatedClassIsTheOneOfKafkasRelease() throws IOException, URISyntaxException {
+    void noClassIsInBothJars() throws IOException, URISyntaxException {
+        try (var codec = jarOf(ApiKeys.class);
+                var quorum = jarOf(RaftClient.class)) {
+            assertThat(quorum.stream().map(JarEntry::getName))
+                    .noneMatch(name -> name.endsWith(".class") && codec.getEntry(name) != null);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {ApiKeys.class, RaftClient.class})
+    void everyRelocatedClassIsTheOneOfKafkasRelease(Class<?> inJar) throws IOException, URISyntaxException {
         List<String> different = new ArrayList<>();
         int compared = 0;
-        try (var relocated = jarOf(ApiKeys.class);
-                var kafka = jarOf(org.apache.kafka.common.protocol.ApiKeys.class)) {
+        try (var relocated = jarOf(inJar)) {
             for (JarEntry entry : Collections.list(relocated.entries())) {
                 if (!entry.getName().endsWith(".class")) continue;
-                JarEntry original = kafka.getJarEntry(Relocation.UNDO.map(entry.getName()));
-                if (original == null || !Arrays.equals(relocate(kafka, original), copy(relocated, entry))) {
+                URL original = inJar.getClassLoader().getResource(Relocation.UNDO.map(entry.getName()));
+                if (original == null || !Arrays.equals(relocate(original), copy(relocated, entry))) {
                     different.add(entry.getName());
                 }
                 compared++;
@@ -52,20 +66,19 @@ class RelocatedClassesTest {
                 type.getProtectionDomain().getCodeSource().getLocation().toURI()));
     }
 
-    private static byte[] relocate(JarFile jar, JarEntry entry) throws IOException {
+    private static byte[] relocate(URL original) throws IOException {
         var writer = new ClassWriter(0);
-        return rewrite(jar, entry, writer, new ClassRemapper(writer, Relocation.DO));
+        return rewrite(original.openStream(), writer, new ClassRemapper(writer, Relocation.DO));
     }
 
     /** Writes a class as it is. The constants of both classes are then in the same order. */
     private static byte[] copy(JarFile jar, JarEntry entry) throws IOException {
         var writer = new ClassWriter(0);
-        return rewrite(jar, entry, writer, writer);
+        return rewrite(jar.getInputStream(entry), writer, writer);
     }
 
-    private static byte[] rewrite(JarFile jar, JarEntry entry, ClassWriter writer, ClassVisitor visitor)
-            throws IOException {
-        try (var bytes = jar.getInputStream(entry)) {
+    private static byte[] rewrite(InputStream bytes, ClassWriter writer, ClassVisitor visitor) throws IOException {
+        try (bytes) {
             new ClassReader(bytes).accept(visitor, ClassReader.EXPAND_FRAMES);
         }
         return writer.toByteArray();

@@ -29,7 +29,7 @@ public final class Components implements AutoCloseable {
         while (!parts.isEmpty()) {
             try {
                 parts.pop().close();
-            } catch (Exception e) {
+            } catch (Exception | LinkageError e) {
                 log.error("A component of the control plane could not be closed", e);
             }
         }

@@ -58,6 +58,13 @@ public final class Discovery {
         } while (!directory.identity().isMember());
     }
 
+    /** Checks a member against the voters again, because they may have been started after it. */
+    public void recheck() throws IOException {
+        if (config.controllerListener() != null) {
+            take(Formation.next(status(), askVoters(), Uuid::randomUuid));
+        }
+    }
+
     private void take(Formation.Step step) throws IOException {
         if (step instanceof Formation.Refuse refuse) {
             throw new JoinRefusedException(refuse.reason());
@@ -87,7 +94,7 @@ public final class Discovery {
             }
             if (status != null) {
                 answers.put(voter.getKey(), status);
-            } else if (!directory.identity().isMember()) {
+            } else if (directory.identity().founders().isEmpty()) {
                 throw new JoinRefusedException(
                         "controller.quorum.voters contains " + voter.getValue().address()
                                 + ", which is not a controller of Splashdam: list the controllers' own ports,"

@@ -64,19 +64,26 @@ public final class Formation {
                 : found(self.identity(), others, newId);
     }
 
-    /** A member never waits here, because the quorum may need its vote. It gives up if all others contradict it. */
+    /**
+     * A member never waits here, because the quorum may need its vote. It gives up if all members that answer contradict it, and
+     * either it was started later or the remaining voters are no majority.
+     */
     private static Step restart(NodeStatus self, Collection<NodeStatus> peers) {
-        String conflict = null;
-        for (NodeStatus peer : peers) {
+        List<NodeStatus> members =
+                peers.stream().filter(peer -> peer.identity().isMember()).toList();
+        boolean isOutvoted = 2 * members.size() >= self.identity().controllers().size();
+        Step step = new Store(self.identity());
+        for (NodeStatus peer : members) {
             NodeIdentity other = peer.identity();
-            if (other.isMember()) {
-                conflict = memberConflict(self, other.nodeId(), other.requiredClusterId(), peer.clockMs());
-                if (conflict == null) {
-                    break;
-                }
+            String conflict = memberConflict(self, other.nodeId(), other.requiredClusterId(), peer.clockMs());
+            if (conflict == null) {
+                return new Store(self.identity());
+            }
+            if (isOutvoted || self.uptimeMs() <= peer.uptimeMs()) {
+                step = new Refuse(conflict);
             }
         }
-        return conflict == null ? new Store(self.identity()) : new Refuse(conflict);
+        return step;
     }
 
     private static Step adopt(NodeIdentity self, List<NodeIdentity> others) {

@@ -20,7 +20,6 @@ public final class BrokerLifecycle {
     private final long brokerEpoch;
     private final long intervalMs;
     private State state = State.RECOVERING;
-    private boolean hasServed;
 
     /** Defines what the broker requests from the controller. */
     public enum State {
@@ -57,14 +56,13 @@ public final class BrokerLifecycle {
     public void unfence() {
         if (state == State.RECOVERING) {
             state = State.RUNNING;
-            hasServed = true;
         }
     }
 
     /** Begins the controlled shutdown. */
     public void shutDown() {
         if (!hasEnded()) {
-            state = hasServed ? State.SHUTTING_DOWN : State.STOPPED;
+            state = state == State.RECOVERING ? State.STOPPED : State.SHUTTING_DOWN;
         }
     }
 

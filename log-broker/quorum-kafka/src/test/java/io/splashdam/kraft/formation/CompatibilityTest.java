@@ -1,0 +1,57 @@
+package io.splashdam.kraft.formation;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.kraft.metadata.Images;
+import io.splashdam.shaded.kafka.common.config.ConfigResource;
+import io.splashdam.shaded.kafka.common.metadata.RegisterBrokerRecord;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.security.auth.SecurityProtocol;
+import io.splashdam.shaded.kafka.image.MetadataImage;
+import io.splashdam.shaded.kafka.server.common.Feature;
+import io.splashdam.shaded.kafka.server.common.MetadataVersion;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CompatibilityTest {
+    @Test
+    void defaultFeaturesOfKafkaAreAccepted() throws IOException {
+        Map<String, Short> levels = new HashMap<>();
+        Feature.PRODUCTION_FEATURES.forEach(
+                feature -> levels.put(feature.featureName(), feature.defaultLevel(MetadataVersion.latestProduction())));
+        Compatibility.checkFeatures(levels);
+    }
+
+    @Test
+    void newerMetadataVersionIsRefused() {
+        short level = (short) (MetadataVersion.latestProduction().featureLevel() + 1);
+        assertThatThrownBy(() -> Compatibility.checkFeatures(Map.of("metadata.version", level)))
+                .hasMessageContaining("metadata.version=" + level);
+    }
+
+    @Test
+    void tieredTopicIsRefused() {
+        assertRefused(
+                Images.setting(ConfigResource.Type.TOPIC, "t", "remote.storage.enable", "true"),
+                "the topic t has remote.storage.enable=true");
+    }
+
+    @Test
+    void securedListenerIsRefused() {
+        var broker = new RegisterBrokerRecord().setBrokerId(2).setFenced(false);
+        broker.endPoints()
+                .add(new RegisterBrokerRecord.BrokerEndpoint()
+                        .setName("OUTSIDE")
+                        .setSecurityProtocol(SecurityProtocol.SASL_SSL.id));
+        assertRefused(broker, "OUTSIDE of broker 2 uses SASL_SSL");
+    }
+
+    private static void assertRefused(ApiMessage record, String reason) {
+        MetadataImage image = Images.after(Images.withTopics("t"), record);
+        assertThatThrownBy(() -> Compatibility.check(image, 1, "PLAINTEXT"))
+                .isInstanceOf(JoinRefusedException.class)
+                .hasMessageContaining(reason);
+    }
+}

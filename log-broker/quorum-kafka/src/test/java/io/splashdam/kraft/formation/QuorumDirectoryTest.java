@@ -1,0 +1,103 @@
+package io.splashdam.kraft.formation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.log.disk.FileDisk;
+import io.splashdam.log.journal.CheckpointFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QuorumDirectoryTest {
+    private static final NodeIdentity MEMBER = FormationTest.member(1, "a");
+
+    @TempDir
+    Path root;
+
+    private FileDisk disk;
+
+    @BeforeEach
+    void storeMember() throws Exception {
+        disk = new FileDisk(root);
+        try (var directory = new QuorumDirectory(disk, 1)) {
+            directory.store(MEMBER);
+        }
+    }
+
+    @AfterEach
+    void closeDisk() throws IOException {
+        disk.close();
+    }
+
+    @Test
+    void directoryBelongsToOneNode() throws Exception {
+        assertThat(load(1)).isEqualTo(MEMBER);
+        assertThatThrownBy(() -> load(2)).hasMessageContaining("belongs to node.id=1");
+    }
+
+    @Test
+    void snapshotOfAnInterruptedFoundingIsNotUsed() throws Exception {
+        disk.delete("quorum/node.properties");
+        try (var directory = new QuorumDirectory(disk, 1)) {
+            directory.load();
+            directory.store(MEMBER.inCluster("b", Map.of()));
+            assertThat(directory.log()).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void voterThatHasLostOnlyItsLogIsRefused() throws IOException {
+        disk.deleteTree("quorum/__cluster_metadata-0");
+        assertThatThrownBy(() -> load(1)).hasMessageContaining("empty the whole directory");
+    }
+
+    @Test
+    void epochOfAKilledBrokerCountsUntilTheMachineRestarts() throws IOException {
+        epochIn("boot 1").markRunning(7);
+        assertThat(epochIn("boot 1").read()).isEqualTo(7);
+        assertThat(epochIn("boot 2").read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    @Test
+    void epochOfACleanShutdownCountsUntilTheNextStart() throws IOException {
+        epochIn("boot 1").markCleanShutdown(7);
+        assertThat(epochIn("boot 2").read()).isEqualTo(7);
+        epochIn("boot 2").markRunning(8);
+        assertThat(epochIn("boot 3").read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    @Test
+    void epochDoesNotCountInACopyOfARunningBroker() throws IOException {
+        epochIn("boot 1").markRunning(7);
+        disk.rename(QuorumDirectory.LOCK, "original");
+        Files.copy(root.resolve("original"), root.resolve(QuorumDirectory.LOCK));
+        assertThat(epochIn("boot 1").read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    @Test
+    void epochDoesNotCountWithoutTheLogs() throws IOException {
+        PreviousEpoch epoch = epochIn("boot 1");
+        epoch.markCleanShutdown(7);
+        disk.deleteTree("logs");
+        assertThat(epoch.read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    private PreviousEpoch epochIn(String boot) throws IOException {
+        disk.createDirectories("logs/t-0");
+        Files.writeString(root.resolve(CheckpointFile.PATH), "");
+        return new PreviousEpoch(disk, Files.writeString(root.resolve("boot_id"), boot));
+    }
+
+    private NodeIdentity load(int nodeId) throws Exception {
+        try (var directory = new QuorumDirectory(disk, nodeId)) {
+            directory.load();
+            return directory.identity();
+        }
+    }
+}
