@@ -41,6 +41,9 @@ public final class Backup {
     /** What a data directory consists of. Anything else there belongs to somebody else. */
     private static final List<String> CONTENT = List.of(IDENTITY, "checkpoint", "journal", "logs", "metadata");
 
+    /** Only the nodes of a cluster have this file. */
+    private static final String CLUSTER_IDENTITY = "quorum/node.properties";
+
     private static final String INCOMPLETE = ".incomplete";
     private static final long POLL_NS = Duration.ofMillis(20).toNanos();
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
@@ -86,6 +89,7 @@ public final class Backup {
             throw new BackupException(
                     Reason.CONFLICT, data + " is incomplete, because a restore did not finish: run the restore again");
         }
+        requireSingleNode();
         if (!Files.exists(data.resolve(IDENTITY))) {
             throw new BackupException(Reason.NOT_FOUND, data + " has no data of a broker: name the broker's directory");
         }
@@ -102,6 +106,14 @@ public final class Backup {
             } finally {
                 snapshots.delete();
             }
+        }
+    }
+
+    /** A restored node of a cluster would have forgotten the votes and records that it has acknowledged since. */
+    private void requireSingleNode() throws BackupException {
+        if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
+            throw new BackupException(Reason.CONFLICT, data + " belongs to a cluster, and only single nodes have backups: if a node loses its disk,"
+                + " start it with an empty directory, and it copies its replicas from the others");
         }
     }
 
