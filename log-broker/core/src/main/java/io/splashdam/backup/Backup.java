@@ -112,8 +112,10 @@ public final class Backup {
     /** A restored node of a cluster would have forgotten the votes and records that it has acknowledged since. */
     private void requireSingleNode() throws BackupException {
         if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
-            throw new BackupException(Reason.CONFLICT, data + " belongs to a cluster, and only single nodes have backups: if a node loses its disk,"
-                + " start it with an empty directory, and it copies its replicas from the others");
+            throw new BackupException(
+                    Reason.CONFLICT,
+                    data + " belongs to a cluster, and only single nodes have backups: if a node loses its disk,"
+                            + " start it with an empty directory, and it copies its replicas from the others");
         }
     }
 

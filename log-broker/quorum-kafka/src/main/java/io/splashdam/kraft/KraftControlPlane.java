@@ -11,6 +11,7 @@ import io.splashdam.forward.ForwardingController;
 import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.kraft.formation.PreviousEpoch;
 import io.splashdam.kraft.lifecycle.BrokerLifecycle;
+import io.splashdam.kraft.lifecycle.DirectoryAssignment;
 import io.splashdam.kraft.lifecycle.Heartbeats;
 import io.splashdam.kraft.lifecycle.ImageFeed;
 import io.splashdam.kraft.lifecycle.IsrBatcher;
@@ -96,6 +97,9 @@ final class KraftControlPlane implements ControlPlane {
                 .until(
                         raft.image().when(next -> next.cluster().brokerEpoch(config.nodeId()) == epoch),
                         "the metadata does not contain this broker yet");
+        var directories = components.add(
+                new DirectoryAssignment(image.cluster().broker(config.nodeId()), raft.image(), node.requests()));
+        node.waiting().until(directories.start(image), "the replicas are not assigned to the new data directory yet");
         return session().images().convert(image);
     }
 

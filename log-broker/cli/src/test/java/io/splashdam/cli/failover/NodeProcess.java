@@ -137,6 +137,10 @@ final class NodeProcess {
         }
     }
 
+    Product product() {
+        return product;
+    }
+
     int id() {
         return id;
     }

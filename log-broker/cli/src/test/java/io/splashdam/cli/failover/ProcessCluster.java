@@ -165,6 +165,11 @@ final class ProcessCluster implements AutoCloseable {
         return nodes.stream().filter(NodeProcess::isVoter);
     }
 
+    /** Returns whether the quorum is Kafka's. Its voters are only in the settings, so all nodes of Kafka need the list. */
+    boolean hasStaticVoters() {
+        return voters().allMatch(node -> node.product() == Product.KAFKA);
+    }
+
     String bootstrap() {
         return brokers().stream().map(NodeProcess::address).collect(joining(","));
     }

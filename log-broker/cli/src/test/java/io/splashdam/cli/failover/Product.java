@@ -85,7 +85,7 @@ enum Product {
                 "process.roles=" + String.join(",", listenersByRole.keySet()),
                 "listeners=" + String.join(",", listenersByRole.values()),
                 "controller.listener.names=CONTROLLER",
-                node.isVoter()
+                cluster.hasStaticVoters()
                         ? "controller.quorum.voters=" + cluster.quorum()
                         : "controller.quorum.bootstrap.servers=" + cluster.controllerAddresses(),
                 "log.dirs=" + node.data(),

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,36 @@ class ReplicaPlacementTest extends ClusterFixture {
         cluster.start();
         write("strict", 4, Map.of());
         new StoredRecords(cluster).requireValues("strict", List.of(1L, 3L, 4L));
+    }
+
+    @Test
+    void lastLeaderWithAnEmptyDiskDoesNotEraseTheOtherReplica() throws Exception {
+        cluster.add(1, Product.SPLASHDAM, Roles.BOTH)
+                .add(2, Product.SPLASHDAM, Roles.BROKER)
+                .start();
+        cluster.create(new NewTopic("pair", Map.of(0, List.of(2, 3))));
+        cluster.create(new NewTopic("alone", Map.of(0, List.of(2))));
+        write("pair", 1, Map.of());
+        for (int id : List.of(3, 2)) {
+            cluster.node(id).kill().join();
+            cluster.awaitSettled();
+        }
+
+        cluster.node(2).reinstall(Product.SPLASHDAM);
+        for (int id : List.of(2, 3)) {
+            cluster.node(id).launch();
+            cluster.node(id).awaitReady();
+        }
+
+        assertThat(cluster.partitions("alone").get(0).leaderId).contains(2);
+        assertThat(cluster.partitions("pair").get(0).leaderId).isEmpty();
+        cluster.admin().electLeaders(ElectionType.UNCLEAN, null).all().get();
+        cluster.awaitSettled();
+        Eventually.get(
+                "the new disk leads",
+                () -> cluster.admin().electLeaders(ElectionType.PREFERRED, null).all());
+        cluster.node(3).stop();
+        new StoredRecords(cluster).requireValues("pair", List.of(1L));
     }
 
     @Test

@@ -1,0 +1,133 @@
+package io.splashdam.kraft.lifecycle;
+
+import io.splashdam.kraft.raft.LatestImage;
+import io.splashdam.kraft.rpc.ControllerChannel;
+import io.splashdam.shaded.kafka.common.Uuid;
+import io.splashdam.shaded.kafka.common.message.AssignReplicasToDirsRequestData;
+import io.splashdam.shaded.kafka.common.message.AssignReplicasToDirsRequestData.DirectoryData;
+import io.splashdam.shaded.kafka.common.message.AssignReplicasToDirsRequestData.PartitionData;
+import io.splashdam.shaded.kafka.common.message.AssignReplicasToDirsRequestData.TopicData;
+import io.splashdam.shaded.kafka.common.message.AssignReplicasToDirsResponseData;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.requests.AssignReplicasToDirsRequest;
+import io.splashdam.shaded.kafka.image.MetadataImage;
+import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
+import io.splashdam.shaded.kafka.metadata.PartitionRegistration;
+import io.splashdam.shaded.kafka.metadata.Replicas;
+import io.splashdam.shaded.kafka.server.common.TopicIdPartition;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns the replicas of a broker with a new disk to its new directory (KIP-858). The controller never elects a replica
+ * that is assigned to a directory which its broker does not have.
+ *
+ * <p>Unlike in Kafka, this is delayed while a partition is offline and another replica still has its disk. The controller
+ * could otherwise elect the empty replica as the last known leader, and all others would truncate their logs to match it.
+ *
+ * <p>The steps run one after the other, on the threads of the channel and of the images.
+ */
+public final class DirectoryAssignment implements AutoCloseable {
+    private static final Executor AFTER_BACKOFF = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+
+    private final BrokerRegistration broker;
+    private final LatestImage images;
+    private final ControllerChannel channel;
+    private final Set<TopicIdPartition> pending = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+    private volatile boolean isClosed;
+
+    /** Creates the object for the current registration of this broker. */
+    public DirectoryAssignment(BrokerRegistration broker, LatestImage images, ControllerChannel channel) {
+        this.broker = broker;
+        this.images = images;
+        this.channel = channel;
+    }
+
+    /**
+     * Starts the assignments. The result completes when only delayed ones are left.
+     *
+     * @param image contains the registration, so the controller places all later replicas in the new directory
+     */
+    public CompletableFuture<Void> start(MetadataImage image) {
+        image.topics()
+                .topicsById()
+                .forEach((id, topic) -> topic.partitions().forEach((number, partition) -> {
+                    if (Replicas.contains(partition.replicas, broker.id())
+                            && !hasDirectory(image, partition, broker.id())) {
+                        pending.add(new TopicIdPartition(id, number));
+                    }
+                }));
+        assignNext(image);
+        return caughtUp;
+    }
+
+    private void assignNext(MetadataImage image) {
+        List<TopicIdPartition> batch = assignable(image);
+        if (!batch.isEmpty() && !isClosed) {
+            var unused = channel.send(request(batch))
+                    .whenComplete((response, failure) -> onResponse(response, batch, image));
+            return;
+        }
+        caughtUp.complete(null);
+        if (!pending.isEmpty() && !isClosed) {
+            var unused = images.when(next -> !assignable(next).isEmpty()).thenAccept(this::assignNext);
+        }
+    }
+
+    /** Ignores errors of single partitions, which mean that the replica no longer exists. */
+    private void onResponse(@Nullable ApiMessage response, List<TopicIdPartition> batch, MetadataImage image) {
+        if (response instanceof AssignReplicasToDirsResponseData result && result.errorCode() == 0) {
+            batch.forEach(pending::remove);
+            assignNext(image);
+        } else {
+            AFTER_BACKOFF.execute(() -> assignNext(image));
+        }
+    }
+
+    private List<TopicIdPartition> assignable(MetadataImage image) {
+        return pending.stream()
+                .filter(replica -> !isDelayed(image, replica))
+                .limit(AssignReplicasToDirsRequest.MAX_ASSIGNMENTS_PER_REQUEST)
+                .toList();
+    }
+
+    private static boolean isDelayed(MetadataImage image, TopicIdPartition replica) {
+        PartitionRegistration partition = image.topics().getPartition(replica.topicId(), replica.partitionId());
+        return partition != null
+                && !partition.hasLeader()
+                && Arrays.stream(partition.replicas).anyMatch(id -> hasDirectory(image, partition, id));
+    }
+
+    private static boolean hasDirectory(MetadataImage image, PartitionRegistration partition, int brokerId) {
+        BrokerRegistration registration = image.cluster().broker(brokerId);
+        return registration != null && registration.hasOnlineDir(partition.directory(brokerId));
+    }
+
+    private AssignReplicasToDirsRequest.Builder request(List<TopicIdPartition> batch) {
+        Map<Uuid, TopicData> topics = new HashMap<>();
+        for (TopicIdPartition replica : batch) {
+            topics.computeIfAbsent(replica.topicId(), id -> new TopicData().setTopicId(id))
+                    .partitions()
+                    .add(new PartitionData().setPartitionIndex(replica.partitionId()));
+        }
+        var directory = new DirectoryData().setId(broker.directories().get(0)).setTopics(List.copyOf(topics.values()));
+        return new AssignReplicasToDirsRequest.Builder(new AssignReplicasToDirsRequestData()
+                .setBrokerId(broker.id())
+                .setBrokerEpoch(broker.epoch())
+                .setDirectories(List.of(directory)));
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+    }
+}
