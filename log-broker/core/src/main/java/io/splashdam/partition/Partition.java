@@ -270,7 +270,8 @@ public final class Partition {
             return producers.checkMarker(
                     view.producerId(), view.producerEpoch(), marker.coordinatorEpoch(), rule == AppendRule.MARKER_V2);
         }
-        if (isReplicated && !view.isTransactional() && !producers.contains(view.producerId())) {
+        boolean mayStartAnywhere = !view.isTransactional() || rule == AppendRule.VERIFIED;
+        if (isReplicated && mayStartAnywhere && !producers.contains(view.producerId())) {
             return unknownProducers.check(view.producerId(), view.baseSequence());
         }
         SequenceCheck check = producers.check(view, rule == AppendRule.VERIFIED_V2);

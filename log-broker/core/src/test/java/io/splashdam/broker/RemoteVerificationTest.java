@@ -92,6 +92,13 @@ class RemoteVerificationTest {
     }
 
     @Test
+    void theSecondBatchDoesNotOvertakeOneThatArrivedBeforeTheElection() {
+        CompletableFuture<ErrorCode> second = produce(version1, 1);
+        respond(A, NONE);
+        assertThat(second).isCompletedWithValue(ErrorCode.NOT_ENOUGH_REPLICAS);
+    }
+
+    @Test
     void aSilentCoordinatorIsAwaitedOnlyUntilItIsReplaced() {
         CompletableFuture<ErrorCode> produced = produce(version2, 0);
         node.elect(STATES, 3);
