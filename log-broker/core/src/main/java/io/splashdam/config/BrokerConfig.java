@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class BrokerConfig {
+    private static final String KAFKA_INTERNAL_TOPIC_PARTITIONS = "50";
+
     private final Settings settings;
     private final Map<String, String> foreign;
     private final Machine machine;
@@ -94,7 +96,19 @@ public final class BrokerConfig {
         problems.throwAll(origins);
         List<String> warnings = new ArrayList<>(notes);
         warnings.addAll(KafkaConfigWarnings.of(foreign, Listeners.of(settings, foreign)));
-        return new BrokerConfig(settings, foreign, warnings, machine);
+        return new BrokerConfig(
+                Roles.of(foreign) == Roles.SINGLE_NODE ? settings : withClusterDefaults(known),
+                foreign,
+                warnings,
+                machine);
+    }
+
+    /** A Kafka broker assumes its own number of partitions for an internal topic that is created after its start. */
+    private static Settings withClusterDefaults(Map<String, String> given) {
+        Map<String, String> all = new HashMap<>(given);
+        all.putIfAbsent(BrokerSettings.OFFSETS_TOPIC_PARTITIONS.name(), KAFKA_INTERNAL_TOPIC_PARTITIONS);
+        all.putIfAbsent(BrokerSettings.TRANSACTION_TOPIC_PARTITIONS.name(), KAFKA_INTERNAL_TOPIC_PARTITIONS);
+        return new Settings(all);
     }
 
     /** Validates the parts separately, so that all errors are reported and not only the first. */

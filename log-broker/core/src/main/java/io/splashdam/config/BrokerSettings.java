@@ -530,7 +530,7 @@ final class BrokerSettings {
             "4",
             1,
             NO_LIMIT,
-            "The number of partitions of __consumer_offsets when it is created (Kafka: 50)."));
+            "The number of partitions of __consumer_offsets when it is created (in a cluster and in Kafka: 50)."));
     static final Setting OFFSETS_TOPIC_REPLICATION_FACTOR = add(
             Setting.int32(
                     "offsets.topic.replication.factor",
@@ -591,7 +591,7 @@ final class BrokerSettings {
             "4",
             1,
             NO_LIMIT,
-            "The number of partitions of __transaction_state when it is created (Kafka: 50)."));
+            "The number of partitions of __transaction_state when it is created (in a cluster and in Kafka: 50)."));
     static final Setting TRANSACTION_TOPIC_MIN_ISR = add(Setting.int32(
             "transaction.state.log.min.isr",
             NONE,

@@ -19,6 +19,13 @@ class ClusterConfigTest {
     }
 
     @Test
+    void internalTopicsOfAClusterHaveKafkasPartitionCountUnlessItIsSet() {
+        BrokerConfig config = BrokerConfig.of(Map.of(Roles.VOTERS, "1@a:1", "offsets.topic.num.partitions", "7"));
+        assertThat(config.group().offsetsTopicPartitions()).isEqualTo(7);
+        assertThat(config.transaction().topicPartitions()).isEqualTo(50);
+    }
+
+    @Test
     void oneVoterIsAClusterUnlessItIsKafkasConfigurationForOneNode() {
         assertThat(BrokerConfig.of(Map.of(Roles.VOTERS, "1@a:1")).cluster()).isNotNull();
         assertThat(BrokerConfig.of(Map.of(Roles.VOTERS, "1@a:1", Roles.LISTENER_NAMES, "CONTROLLER"))

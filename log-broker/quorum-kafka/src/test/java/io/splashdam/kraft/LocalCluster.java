@@ -112,6 +112,8 @@ public final class LocalCluster implements AutoCloseable {
                         .mapToObj(voter -> voter + "@" + controllerAddress(voter))
                         .collect(Collectors.joining(",")));
         settings.put("journal.bytes", "8mb");
+        settings.put("offsets.topic.num.partitions", "4");
+        settings.put("transaction.state.log.num.partitions", "4");
         settings.putAll(overrides);
         return settings;
     }

@@ -38,8 +38,8 @@ class MixedCoordinatorsTest extends ClusterFixture {
     /** The group id and the transactional id. Its hash code is negative, which the two products must treat alike. */
     private static final String KEY = "my-group";
 
-    private static final String[] KAFKA_DEFAULTS = {
-        "offsets.topic.num.partitions=50", "transaction.state.log.num.partitions=50"
+    private static final String[] FEWER_PARTITIONS = {
+        "offsets.topic.num.partitions=4", "transaction.state.log.num.partitions=4"
     };
 
     private final List<Long> received = new ArrayList<>();
@@ -92,13 +92,13 @@ class MixedCoordinatorsTest extends ClusterFixture {
     }
 
     private void start(short transactionVersion) throws Exception {
-        cluster.add(1, Product.KAFKA, Roles.BOTH, KAFKA_DEFAULTS).start();
+        cluster.add(1, Product.KAFKA, Roles.BOTH).start();
         var update = new FeatureUpdate(transactionVersion, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
         cluster.admin()
                 .updateFeatures(Map.of(TransactionVersion.FEATURE, update), new UpdateFeaturesOptions())
                 .all()
                 .get();
-        cluster.add(1, Product.SPLASHDAM, Roles.BROKER).start();
+        cluster.add(1, Product.SPLASHDAM, Roles.BROKER, FEWER_PARTITIONS).start();
         cluster.create(new NewTopic(TOPIC, Map.of(0, replicasLedBy(KAFKA), 1, replicasLedBy(SPLASHDAM))));
         // Splashdam is configured with another number of partitions, which it must ignore.
         for (String internal : List.of(ClusterImage.OFFSETS_TOPIC, ClusterImage.TRANSACTIONS_TOPIC)) {

@@ -92,8 +92,6 @@ enum Product {
                 // The remaining settings make rounds shorter and nodes smaller.
                 "broker.heartbeat.interval.ms=500",
                 "broker.session.timeout.ms=4000",
-                "offsets.topic.num.partitions=4",
-                "transaction.state.log.num.partitions=4",
                 "group.initial.rebalance.delay.ms=0",
                 "log.cleaner.dedupe.buffer.size=2097152"));
         settings.addAll(node.settings());
