@@ -90,6 +90,9 @@ final class Follower {
     }
 
     private Action onRecords(Records fetched) {
+        if (hasUnconfirmedRecords(fetched.logStartOffset())) {
+            return adjust(Kind.RESTART, fetched.logStartOffset(), 0);
+        }
         ByteBuffer batches = fetched.batches();
         int validBytes = validBytes(batches);
         if (validBytes > 0 || !view.wrap(batches, batches.position()).isComplete()) {
@@ -111,6 +114,17 @@ final class Follower {
         }
         return new Retry(
                 "the batch at offset " + view.baseOffset() + " does not continue the log, which ends at " + end);
+    }
+
+    /**
+     * Returns whether the log ends with records of an earlier leader that may be uncommitted, and that this leader cannot
+     * compare because its log starts after them. A higher log start offset would not undo their open transactions.
+     */
+    private boolean hasUnconfirmedRecords(long leaderStart) {
+        long end = partition.flushedEnd();
+        return leaderStart >= end
+                && partition.highWatermark() < end
+                && partition.log().epochAt(end - 1) < partition.leaderEpoch();
     }
 
     /**

@@ -45,13 +45,16 @@ public final class Leadership {
         advance();
     }
 
-    /** Notes the progress of a follower whose position has passed {@link Partition#checkFetch}. */
+    /** Notes the progress of a follower whose position has passed {@link Partition#checkFollowerFetch}. */
     public synchronized ErrorCode onFetch(FollowerFetch fetch) {
         ErrorCode error = partition.isClosed()
                 ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                 : replicas.onFetch(fetch, watermarks.flushedEnd(), nowMs());
         if (error.isNone()) {
-            send(replicas.expand(fetch.replicaId(), watermarks.highWatermark()));
+            // Records below the start of this log cannot be compared, so the follower must remove them first.
+            if (fetch.offset() > partition.startOffset() || fetch.logStartOffset() >= fetch.offset()) {
+                send(replicas.expand(fetch.replicaId(), watermarks.highWatermark()));
+            }
             advance();
         }
         return error;

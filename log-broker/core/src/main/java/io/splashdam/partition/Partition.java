@@ -4,6 +4,7 @@ import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.log.Durability;
 import io.splashdam.log.EpochEnd;
+import io.splashdam.log.OffsetOutOfRangeException;
 import io.splashdam.log.PartitionLog;
 import io.splashdam.log.TimestampType;
 import io.splashdam.log.WrittenBatches;
@@ -415,6 +416,29 @@ public final class Partition {
         return closed ? new FetchCheck(errorWhenClosed(), null) : check;
     }
 
+    /** Compares the position of a follower with this log, like {@link #checkFetch}. It may also read the log. */
+    public FetchCheck checkFollowerFetch(int currentLeaderEpoch, long offset, int lastFetchedEpoch) {
+        FetchCheck check = checkFetch(currentLeaderEpoch, offset, lastFetchedEpoch);
+        if (check.isValid() && lastFetchedEpoch >= 0 && lastFetchedEpoch < log.latestEpoch()) {
+            check = checkEarlierEpoch(offset, lastFetchedEpoch);
+        }
+        return closed ? new FetchCheck(errorWhenClosed(), null) : check;
+    }
+
+    private FetchCheck checkEarlierEpoch(long offset, int epoch) {
+        try {
+            long confirmed = CompactedEpochEnd.confirmedOffset(
+                    log, offset, endOffsetForEpoch(epoch).endOffset());
+            return confirmed < offset
+                    ? new FetchCheck(ErrorCode.NONE, new EpochEnd(epoch, confirmed))
+                    : FetchCheck.VALID;
+        } catch (OffsetOutOfRangeException e) {
+            return FetchCheck.OUT_OF_RANGE;
+        } catch (IOException e) {
+            return new FetchCheck(ErrorCode.KAFKA_STORAGE_ERROR, null);
+        }
+    }
+
     private FetchCheck checkPosition(long offset, int lastFetchedEpoch) {
         if (offset < startOffset() || lastFetchedEpoch > leaderEpoch) {
             return FetchCheck.OUT_OF_RANGE;
@@ -444,7 +468,7 @@ public final class Partition {
      *
      * @param maxBytes the maximum size of the batches
      * @param atLeastOneBatch whether to return the first batch even if it is larger than {@code maxBytes}
-     * @throws io.splashdam.log.OffsetOutOfRangeException if the offset is below the log start offset or above the
+     * @throws OffsetOutOfRangeException if the offset is below the log start offset or above the
      *     visible end
      */
     public LogSlice read(long offset, int maxBytes, IsolationLevel isolationLevel, boolean atLeastOneBatch)

@@ -149,7 +149,9 @@ final class FetchRead {
 
     /** Checks a position. That of a follower is reported to the leader once, when the request arrives. */
     private FetchCheck check(Partition partition, FetchRequest.FetchPartition each) {
-        FetchCheck check = partition.checkFetch(each.currentLeaderEpoch(), each.fetchOffset(), each.lastFetchedEpoch());
+        FetchCheck check = isolation == IsolationLevel.FOLLOWER
+                ? partition.checkFollowerFetch(each.currentLeaderEpoch(), each.fetchOffset(), each.lastFetchedEpoch())
+                : partition.checkFetch(each.currentLeaderEpoch(), each.fetchOffset(), each.lastFetchedEpoch());
         Leadership leadership = partition.leadership();
         if (!isFirstRead || isolation != IsolationLevel.FOLLOWER || leadership == null || !check.isValid()) {
             return check;
