@@ -4,9 +4,12 @@ import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,13 @@ public final class InSyncReplicas {
     private PartitionImage state;
     private int minIsr = 1;
     private @Nullable IsrChange proposal;
+
+    /**
+     * The followers that the controller has refused to add in this partition epoch. It may still accept a delayed earlier
+     * attempt, so they count as in sync until the epoch changes. The leader causes that by proposing its ISR in another
+     * order. An ISR of one has no other order, but commits nothing unless {@code min.insync.replicas} is 1.
+     */
+    private final Set<Integer> refused = new HashSet<>();
 
     /** Whether the proposal has to be sent again, because no definite response has arrived. */
     private boolean isRetryDue;
@@ -60,6 +70,7 @@ public final class InSyncReplicas {
     public void update(PartitionImage committed, int minInSyncReplicas, long nowMs) {
         if (committed.partitionEpoch() > state.partitionEpoch()) {
             proposal = null;
+            refused.clear();
         }
         if (committed.partitionEpoch() >= state.partitionEpoch()) {
             state = committed;
@@ -129,7 +140,10 @@ public final class InSyncReplicas {
                 smaller.remove(id);
             }
         });
-        return smaller.size() < state.isr().size() ? propose(smaller) : null;
+        if (!refused.isEmpty()) {
+            Collections.rotate(smaller, 1);
+        }
+        return smaller.equals(state.isr()) ? null : propose(smaller);
     }
 
     private IsrChange propose(List<Integer> isr) {
@@ -158,9 +172,14 @@ public final class InSyncReplicas {
                             state.leaderEpoch(),
                             result.partitionEpoch());
                     proposal = null;
+                    refused.clear();
                 }
             }
             case INELIGIBLE_REPLICA, OPERATION_NOT_ATTEMPTED -> {
+                if (state.isr().size() > 1) {
+                    refused.addAll(change.isr().keySet());
+                    state.isr().forEach(refused::remove);
+                }
                 proposal = null;
                 isBackingOff = true;
             }
@@ -193,7 +212,9 @@ public final class InSyncReplicas {
     }
 
     private boolean mayBeInSync(Integer id) {
-        return state.isr().contains(id) || (proposal != null && proposal.isr().containsKey(id));
+        return state.isr().contains(id)
+                || refused.contains(id)
+                || (proposal != null && proposal.isr().containsKey(id));
     }
 
     /** Returns the lowest log start offset of the leader and the followers that are online (KIP-107). */
