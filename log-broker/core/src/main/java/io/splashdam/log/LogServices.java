@@ -5,6 +5,7 @@ import io.splashdam.log.disk.LogFiles;
 import io.splashdam.log.disk.OpenFiles;
 import io.splashdam.log.segment.Segment;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -14,14 +15,21 @@ import java.util.random.RandomGenerator;
  */
 public final class LogServices {
     private final OpenFiles files;
+    private final InstantSource clock;
     private final RandomGenerator random;
     private final LogCheckpoint checkpoint;
     private final boolean isReplicated;
 
     /** Creates the services that all logs of a data directory share. */
-    public LogServices(OpenFiles files, RandomGenerator random, LogCheckpoint checkpoint, boolean isReplicated) {
+    public LogServices(
+            OpenFiles files,
+            InstantSource clock,
+            RandomGenerator random,
+            LogCheckpoint checkpoint,
+            boolean isReplicated) {
         this.isReplicated = isReplicated;
         this.files = files;
+        this.clock = clock;
         this.random = random;
         this.checkpoint = checkpoint;
     }
@@ -53,6 +61,10 @@ public final class LogServices {
     public long jitterMs(LogConfig config) {
         long most = Math.min(config.segmentJitterMs(), config.segmentMs());
         return most == 0 ? 0 : random.nextLong(most);
+    }
+
+    long nowMs() {
+        return clock.millis();
     }
 
     /** Tells the checkpointer that the log has data to force. */

@@ -402,8 +402,7 @@ public final class PartitionLog {
     }
 
     private LogEnd inNewSegment(long offset) {
-        return new LogEnd(
-                offset, Segment.empty(services.files(), directory, offset, checkpointCoverage.checkpointedMs(), 0), 0);
+        return new LogEnd(offset, Segment.empty(services.files(), directory, offset, services.nowMs(), 0), 0);
     }
 
     private void continueAt(LogEnd newEnd) {

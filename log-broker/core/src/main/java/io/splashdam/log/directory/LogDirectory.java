@@ -99,7 +99,7 @@ public final class LogDirectory implements AutoCloseable {
         this.writeOutage = new WriteOutage(disk);
         this.checkpointer =
                 new Checkpointer(files, journal, config, logs::values, durabilitySteps, cleanerCheckpoint, writeOutage);
-        this.services = new LogServices(files, random, checkpointer, config.isReplicated());
+        this.services = new LogServices(files, clock, random, checkpointer, config.isReplicated());
         this.cleaner = new LogCleaner(services, checkpointer, cleanerCheckpoint);
     }
 
