@@ -106,7 +106,9 @@ public final class PartitionMetadata {
         String added = '.' + owner.toString().replace("-", "") + DELETED;
         int nameAt = directory.lastIndexOf('/') + 1;
         int tooMany = Math.max(0, directory.length() - nameAt + added.length() - MAX_FILE_NAME_BYTES);
-        int numberAt = directory.lastIndexOf('-');
+        int numberAt = tooMany > 0 && directory.lastIndexOf('-') >= nameAt + tooMany
+                ? directory.lastIndexOf('-')
+                : directory.length();
         return directory.substring(0, numberAt - tooMany) + directory.substring(numberAt) + added;
     }
 }

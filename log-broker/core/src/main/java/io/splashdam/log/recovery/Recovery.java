@@ -191,8 +191,12 @@ public final class Recovery {
         for (String name : List.copyOf(strays)) {
             String directory = LogFiles.LOGS + '/' + name;
             UUID owner = PartitionMetadata.read(disk, directory);
-            if (name.endsWith(PartitionMetadata.DELETED) || owner != null && isDeleted.test(owner)) {
+            if (name.endsWith(PartitionMetadata.DELETED)) {
                 disk.deleteTree(directory);
+                strays.remove(name);
+            } else if (owner != null && isDeleted.test(owner)) {
+                // Renamed first, because a new log would take over the segments that a crash leaves without an owner.
+                disk.deleteTree(PartitionMetadata.renameDeleted(disk, directory, owner));
                 strays.remove(name);
             }
         }
