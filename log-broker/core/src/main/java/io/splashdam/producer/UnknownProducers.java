@@ -19,16 +19,21 @@ public final class UnknownProducers {
             ErrorCode.NOT_ENOUGH_REPLICAS,
             "The partition does not know this producer, and earlier batches may be missing. Send the batch again.");
 
-    /** The lowest sequence number that was refused, by producer id; the oldest first. */
-    private final Map<Long, Integer> refused = new LinkedHashMap<>();
+    /** The last ascending run of refused batches, by producer id; the oldest first. */
+    private final Map<Long, Run> refused = new LinkedHashMap<>();
+
+    private record Run(int firstSequence, int lastSequence) {}
 
     /** Checks a batch of a producer that has no batches in the partition. */
     public SequenceCheck check(long producerId, int baseSequence) {
-        if (baseSequence <= 0 || refused.getOrDefault(producerId, 0) == baseSequence) {
+        Run run = refused.get(producerId);
+        if (baseSequence <= 0 || (run != null && run.firstSequence() == baseSequence)) {
             refused.remove(producerId);
             return SequenceCheck.IN_SEQUENCE;
         }
-        refused.merge(producerId, baseSequence, Math::min);
+        // The first batch of the previous run may never come again, if it was a delayed copy of an acknowledged one.
+        int first = run != null && baseSequence > run.lastSequence() ? run.firstSequence() : baseSequence;
+        refused.put(producerId, new Run(first, baseSequence));
         if (refused.size() > MAX_PRODUCERS) {
             refused.remove(refused.keySet().iterator().next());
         }

@@ -21,6 +21,11 @@ class UnknownProducersTest {
     }
 
     @Test
+    void aDelayedCopyOfAnOldBatchDoesNotBlockTheProducer() {
+        assertThat(accepted(30, 40, 45, 40, 45, 40)).containsExactly(false, false, false, false, false, true);
+    }
+
+    @Test
     void anExpiredProducerContinuesWithItsOldestBatch() {
         assertThat(accepted(45, 40, 45, 40)).containsExactly(false, false, false, true);
     }
