@@ -161,8 +161,7 @@ final class Replication implements MetadataListener, AutoCloseable {
 
     private void assignRoles() {
         for (TopicImage topic : image.topics()) {
-            int minIsr =
-                    TopicConfig.of(storage.config().current(), topic.configs()).minInSyncReplicas();
+            int minIsr = TopicConfig.minInSyncReplicas(storage.config().current(), topic.configs());
             for (Partition each : partitions.of(topic.id())) {
                 assignRole(each, minIsr);
             }

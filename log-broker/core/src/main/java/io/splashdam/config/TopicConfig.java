@@ -59,6 +59,13 @@ public final class TopicConfig {
         return new TopicConfig(resolve(broker, canonical), broker, canonical);
     }
 
+    /** Returns {@code min.insync.replicas} of a topic with valid settings. This is much faster than {@link #of}. */
+    public static int minInSyncReplicas(BrokerConfig broker, Map<String, String> overrides) {
+        Setting setting = TopicSettings.MIN_INSYNC_REPLICAS;
+        String own = overrides.get(setting.name());
+        return own == null ? broker.settings().int32(setting) : Integer.parseInt(setting.canonical(own));
+    }
+
     /** Returns the configuration of a topic without settings, on a broker with default settings. */
     public static TopicConfig defaults() {
         return of(BrokerConfig.defaults(), Map.of());
