@@ -88,7 +88,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     /** Returns whether the disk has crashed and has not been restarted. */
-    boolean isDown() {
+    public boolean isDown() {
         return isDown;
     }
 
@@ -196,6 +196,11 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public void deleteTree(String path) throws IOException {
+        // A crash may leave any part of the files.
+        List<String> names = new ArrayList<>(list(path));
+        while (!names.isEmpty()) {
+            deleteTree(path + '/' + names.remove(random.nextInt(names.size())));
+        }
         delete(path);
     }
 

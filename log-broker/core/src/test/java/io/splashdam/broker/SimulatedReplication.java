@@ -1,0 +1,60 @@
+package io.splashdam.broker;
+
+import io.splashdam.broker.metrics.TopicMetrics;
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.DynamicBrokerConfig;
+import io.splashdam.follower.Scheduler;
+import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.replication.IsrChannel;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Gives the simulation of a cluster access to the parts of a broker that are private to this package. */
+public final class SimulatedReplication {
+    private final Replication replication;
+    private final Maintenance maintenance;
+
+    /** Recovers the logs that an image assigns to its node. */
+    public static void recover(LogDirectory directory, ClusterImage image, BrokerConfig config) throws IOException {
+        directory.recover(Replicas.expectedLogs(image, config), topicId -> true);
+    }
+
+    /** Connects the parts in the same way as {@link Broker} and {@link ClusterNode}. */
+    public SimulatedReplication(
+            LogDirectory directory, Coordinators.Components broker, Coordinators coordinators, Ports ports)
+            throws IOException {
+        LocalStorage storage = new LocalStorage(
+                directory,
+                broker.partitions(),
+                broker.ring(),
+                new DynamicBrokerConfig(broker.config()),
+                new TopicMetrics());
+        var listeners = new Replication.Listeners(
+                ports.publisher().andThen(image -> coordinators.onMetadataChanged()),
+                coordinators.groups()::onTopicDeleted,
+                coordinators,
+                () -> {
+                    throw new AssertionError("Expected no log to fail", directory.failure());
+                });
+        replication = new Replication(
+                storage, broker.image().get(), ports.controller(), ports.peers(), ports.scheduler(), listeners);
+        maintenance =
+                new Maintenance(broker.partitions(), broker.ring(), directory.writeOutage(), () -> Long.MAX_VALUE);
+    }
+
+    /** Holds the simulated parts. */
+    public record Ports(IsrChannel controller, Peers peers, Scheduler scheduler, Consumer<ClusterImage> publisher) {}
+
+    public void onImage(ClusterImage image) throws IOException {
+        replication.onImage(image);
+    }
+
+    public void applyRetention() {
+        maintenance.run();
+    }
+
+    public void close() {
+        replication.close();
+    }
+}

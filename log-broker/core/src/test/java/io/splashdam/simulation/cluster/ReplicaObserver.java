@@ -1,0 +1,92 @@
+package io.splashdam.simulation.cluster;
+
+import io.splashdam.log.PartitionLog;
+import io.splashdam.partition.Partition;
+import io.splashdam.record.BatchView;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the invariants for the replicas of one broker process. It reads a log again only after it has been rewritten. */
+final class ReplicaObserver {
+    private static final List<Invariant> INVARIANTS = List.of(
+            new OneLeaderPerEpoch(),
+            new RecoveryKeepsFlushedRecords(),
+            new EqualPrefixes(),
+            new NoAcknowledgedRecordLost(),
+            new OffsetsHaveNoHoles(),
+            new LastStableOffsetIsCorrect(),
+            new SequencesContinue());
+
+    private final History history;
+    private final int brokerId;
+    private final Map<PartitionLog, Checked> checked = new HashMap<>();
+
+    /** The values that the invariants depend on. */
+    private record Checked(
+            Partition replica,
+            PartitionHistory partition,
+            long rewrites,
+            long start,
+            long highWatermark,
+            long stable,
+            long promised,
+            int partitionEpoch) {
+        static Checked of(Partition replica, PartitionHistory partition) {
+            return new Checked(
+                    replica,
+                    partition,
+                    ((long) replica.log().truncations() << 32) + replica.log().cleanedTo(),
+                    replica.startOffset(),
+                    replica.highWatermark(),
+                    replica.lastStableOffset(),
+                    partition.committed.promisedEnd(),
+                    partition.state().partitionEpoch());
+        }
+    }
+
+    ReplicaObserver(History history, int brokerId) {
+        this.history = history;
+        this.brokerId = brokerId;
+    }
+
+    void check(SimulatedBroker broker) throws IOException {
+        for (Partition replica : broker.partitions.all()) {
+            Checked before = checked.get(replica.log());
+            Checked now = Checked.of(
+                    replica, before == null ? history.of(replica.log().id()) : before.partition());
+            if (!now.equals(before)) {
+                checked.put(replica.log(), now);
+                long from = before == null || before.rewrites() != now.rewrites() ? 0 : before.highWatermark();
+                check(observe(broker, now, Math.max(from, now.start())));
+            }
+        }
+    }
+
+    private Invariant.Observation observe(SimulatedBroker broker, Checked now, long from) throws IOException {
+        PartitionHistory partition = now.partition();
+        List<BatchView> batches = Batches.read(now.replica().log(), from, now.highWatermark());
+        for (BatchView batch : batches) {
+            if (batch.baseOffset() == partition.committed.end()) {
+                partition.committed.add(batch);
+            }
+        }
+        if (now.highWatermark() >= partition.committed.promisedEnd()) {
+            partition.damaged.remove(brokerId);
+        }
+        boolean isRegistered = history.image().broker(brokerId).epoch() == broker.epoch;
+        return new Invariant.Observation(brokerId, broker.epoch, isRegistered, now.replica(), partition, from, batches);
+    }
+
+    private void check(Invariant.Observation seen) {
+        for (Invariant invariant : INVARIANTS) {
+            String violation =
+                    seen.history().isProtected() || invariant.holdsAfterLoss() ? invariant.findViolation(seen) : null;
+            if (violation != null) {
+                throw new AssertionError(invariant.getClass().getSimpleName() + ": " + seen.replica() + " on broker "
+                        + brokerId + " " + violation);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.splashdam.simulation.cluster;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
+import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.coordinator.routing.TransactionalWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks at the end that no transaction is open, and that the records and the offset of each are visible together or not at all. */
+final class TransactionsAreAtomic {
+    private final Cluster cluster;
+    private final List<Transaction> transactions = new ArrayList<>();
+
+    /** Holds what a producer knows of a transaction. */
+    static final class Transaction {
+        final long number;
+        final TransactionalWriter writer;
+        final List<ServedProduce.Request> writes = new ArrayList<>();
+        boolean isCommitRequested;
+        boolean isCommitAcknowledged;
+
+        private Transaction(long number, TransactionalWriter writer) {
+            this.number = number;
+            this.writer = writer;
+        }
+    }
+
+    TransactionsAreAtomic(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    Transaction begin(TransactionalWriter writer) {
+        Transaction transaction = new Transaction(transactions.size(), writer);
+        transactions.add(transaction);
+        return transaction;
+    }
+
+    void check() {
+        if (!isPromised()) {
+            return;
+        }
+        for (PartitionHistory partition : cluster.history.existing()) {
+            CommittedLog log = partition.committed;
+            cluster.await(
+                    "no transaction is open in " + partition.id,
+                    () -> log.firstUnstableOffset(0, log.end()) == log.end());
+        }
+        Map<String, Long> offsets = new TreeMap<>();
+        for (Transaction each : transactions) {
+            offsets.merge(each.writer.transactionalId(), checkRecords(each) ? each.number : -1, Math::max);
+        }
+        offsets.forEach(this::checkOffset);
+    }
+
+    /** Returns false if a partition that transactions depend on may have lost records. */
+    boolean isPromised() {
+        return cluster.history.existing().stream()
+                .allMatch(each -> each.isProtected() || each.id.topic().equals(Workload.TEMPORARY));
+    }
+
+    /** Returns whether the transaction is committed. */
+    private boolean checkRecords(Transaction transaction) {
+        cluster.time.count("transaction checked", transaction.writer);
+        long visible = transaction.writes.stream().filter(this::isVisible).count();
+        boolean isValid = visible == 0
+                ? !transaction.isCommitAcknowledged
+                : transaction.isCommitRequested && visible == transaction.writes.size();
+        if (!isValid) {
+            throw new AssertionError("TransactionsAreAtomic: " + visible + " of " + transaction.writes.size()
+                    + " batches of " + transaction.writer + " are visible; commit requested: "
+                    + transaction.isCommitRequested + ", acknowledged: " + transaction.isCommitAcknowledged);
+        }
+        return visible > 0;
+    }
+
+    private boolean isVisible(ServedProduce.Request write) {
+        CommittedLog log = cluster.history.of(write.to()).committed;
+        int crc = Batches.header(write.batch()).crc();
+        return log.batches().values().stream().anyMatch(each -> each.crc() == crc && log.isVisible(each));
+    }
+
+    private void checkOffset(String group, long expected) {
+        CompletableFuture<Long> offset = new CompletableFuture<>();
+        new RetryingCalls(cluster, () -> {})
+                .send(
+                        Workload.shardOf(ClusterImage.OFFSETS_TOPIC, group),
+                        broker -> broker.coordinators.groups().fetchOffsets(FetchOffsetsRequest.of(group, null)),
+                        FetchOffsetsResponse::error,
+                        response -> offset.complete(OffsetCommitter.offsetOf(response)));
+        cluster.await("the offset of " + group + " can be fetched", offset::isDone);
+        if (offset.join() != expected) {
+            throw new AssertionError(
+                    "TransactionsAreAtomic: " + group + " has the offset " + offset.join() + " instead of " + expected);
+        }
+    }
+}
