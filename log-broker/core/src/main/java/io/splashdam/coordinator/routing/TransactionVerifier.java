@@ -62,8 +62,8 @@ public final class TransactionVerifier {
      * Verifies that partitions belong to a transaction, or adds them with transaction version 2.
      *
      * @param firstSequences the first sequence number of the batch for each partition
-     * @param then is called once, on any thread. Its appends must have {@link Verification#checkAppend} as their
-     *     precondition
+     * @param then is called once, on any thread. It must publish its appends before it returns, with {@link
+     *     Verification#checkAppend} as their precondition
      */
     public void verify(
             TransactionalWriter writer, Map<Partition, Integer> firstSequences, Consumer<Verification> then) {

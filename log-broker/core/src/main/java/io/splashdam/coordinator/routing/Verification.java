@@ -54,7 +54,8 @@ public final class Verification {
 
     /** Returns false if a marker has arrived since the coordinator was asked, or may have gone to another leader. */
     boolean isStillOpen(Partition partition) {
-        return guardOf(partition).isOpen() && !partition.isClosed();
+        // A single node publishes the write on the coordinator's thread, so it is ahead of the marker in any case.
+        return !partition.isReplicated() || (guardOf(partition).isOpen() && !partition.isClosed());
     }
 
     private VerificationGuards.Guard guardOf(Partition partition) {
