@@ -19,9 +19,12 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the commands of Splashdam and the tools of Apache Kafka against three nodes. */
 class ClusterToolsTest extends ClusterFixture {
-    /** The build of the server module copies the tools. The logging library is that of this JVM. */
-    private static final String TOOLS =
-            "../server/target/kafka-tools/*" + File.pathSeparator + System.getProperty("java.class.path");
+    /** The build of the server module copies the tools. Their other libraries are those of this JVM and of Kafka's broker. */
+    private static final String TOOLS = String.join(
+            File.pathSeparator,
+            "../server/target/kafka-tools/*",
+            System.getProperty("java.class.path"),
+            Product.KAFKA_JARS);
 
     @BeforeEach
     void start() throws Exception {

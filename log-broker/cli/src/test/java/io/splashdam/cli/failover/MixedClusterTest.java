@@ -3,6 +3,7 @@ package io.splashdam.cli.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cli.failover.NodeProcess.Roles;
+import java.util.Optional;
 import org.apache.kafka.common.ElectionType;
 import org.junit.jupiter.api.Test;
 
@@ -53,15 +54,20 @@ class MixedClusterTest extends ClusterFixture {
         for (NodeProcess node : cluster.brokers()) {
             load.takeLongestGapMs();
             node.stop();
+            load.awaitProgress();
+            long stopGapMs = load.takeLongestGapMs();
             node.reinstall(product);
             cluster.start();
-            Eventually.get(
-                    node + " leads",
-                    () -> cluster.admin()
-                            .electLeaders(ElectionType.PREFERRED, null)
-                            .all());
+            Eventually.holds(node + " leads", () -> {
+                cluster.admin().electLeaders(ElectionType.PREFERRED, null).all().get();
+                assertThat(cluster.partitions())
+                        .allMatch(partition -> partition.leaderId.equals(Optional.of(partition.replicaIds.get(0))));
+            });
+            cluster.awaitSettled();
             load.awaitProgress();
-            System.out.printf("replaced by %s: gap %d ms%n", node, load.takeLongestGapMs());
+            System.out.printf(
+                    "replaced by %s: gap %d ms at the stop, %d ms at the start%n",
+                    node, stopGapMs, load.takeLongestGapMs());
         }
     }
 }
