@@ -17,6 +17,7 @@ import io.splashdam.kraft.lifecycle.ImageFeed;
 import io.splashdam.kraft.lifecycle.IsrBatcher;
 import io.splashdam.kraft.lifecycle.ProducerIds;
 import io.splashdam.kraft.lifecycle.Registration;
+import io.splashdam.kraft.metadata.ReplicaDurability;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.replication.IsrChange;
@@ -58,6 +59,7 @@ final class KraftControlPlane implements ControlPlane {
     private final ClusterConfig cluster;
     private final QuorumNode node;
     private final PreviousEpoch previousEpoch;
+    private final ReplicaDurability durability;
     private final ProducerIds producerIds = new ProducerIds(this::allocateProducerIds);
     private volatile @Nullable Session session;
 
@@ -71,6 +73,7 @@ final class KraftControlPlane implements ControlPlane {
         this.config = config;
         this.node = components.add(node);
         this.previousEpoch = previousEpoch;
+        durability = new ReplicaDurability(config);
         cluster = Objects.requireNonNull(config.cluster());
     }
 
@@ -91,7 +94,7 @@ final class KraftControlPlane implements ControlPlane {
                 new ControllerChannel("splashdam-heartbeat", raft::leader, cluster.sessionTimeoutMs() / 2));
         var request = Registration.request(config, raft.identity(), Uuid.randomUuid(), previousEpoch.read());
         long epoch = Registration.send(request, channel, node.waiting(), cluster.sessionTimeoutMs());
-        previousEpoch.markRunning(epoch);
+        previousEpoch.markRegistered(epoch);
         session = startSession(epoch, channel);
         MetadataImage image = node.waiting()
                 .until(
@@ -100,7 +103,11 @@ final class KraftControlPlane implements ControlPlane {
         var directories = components.add(
                 new DirectoryAssignment(image.cluster().broker(config.nodeId()), raft.image(), node.requests()));
         node.waiting().until(directories.start(image), "the replicas are not assigned to the new data directory yet");
-        return session().images().convert(image);
+        ClusterImage first = session().images().convert(image);
+        if (!durability.isAllForced(first)) {
+            previousEpoch.markDurability(false);
+        }
+        return first;
     }
 
     private Session startSession(long epoch, ControllerChannel channel) {
@@ -142,7 +149,11 @@ final class KraftControlPlane implements ControlPlane {
 
     @Override
     public void subscribe(MetadataListener listener) {
-        session().images().subscribe(listener, session().heartbeats()::sendNow);
+        MetadataListener recording = image -> {
+            previousEpoch.markDurability(durability.isAllForced(image));
+            listener.onImage(image);
+        };
+        session().images().subscribe(recording, session().heartbeats()::sendNow);
     }
 
     @Override
@@ -174,7 +185,7 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public synchronized CompletableFuture<Void> controlledShutdown() {
         if (shutdown == null) {
-            distrustPageCache();
+            forgetEpoch();
             shutdown = session != null && cluster.isControlledShutdownEnabled()
                     ? session().heartbeats().shutDown(node.raft()::isMajorityStopped)
                     : CompletableFuture.completedFuture(null);
@@ -183,7 +194,7 @@ final class KraftControlPlane implements ControlPlane {
     }
 
     /** A broker also shuts down when its disk has failed. From here on, only a clean shutdown keeps it eligible. */
-    private void distrustPageCache() {
+    private void forgetEpoch() {
         try {
             previousEpoch.forget();
         } catch (IOException e) {
@@ -201,7 +212,7 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public void markCleanShutdown() throws IOException {
         if (session != null) {
-            previousEpoch.markCleanShutdown(session().epoch());
+            previousEpoch.markCleanShutdown();
         }
     }
 

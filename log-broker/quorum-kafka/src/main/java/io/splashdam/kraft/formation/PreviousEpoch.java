@@ -13,8 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the broker epoch for the next start. A broker that registers with its previous epoch claims that it has lost no
- * records, and remains an eligible leader (KIP-966). That is true after a clean shutdown. It is also true if only the process
- * has died, because the page cache then still has everything that was written.
+ * acknowledged records, and remains an eligible leader (KIP-966). That is true in three cases:
+ *
+ * <ul>
+ *   <li>The broker has shut down cleanly.
+ *   <li>The kernel has not been restarted, so the page cache still has everything that was written.
+ *   <li>All replicas have had {@code durability=fsync} since the recovery.
+ * </ul>
+ *
+ * <p>The methods are synchronized, because a shutdown may begin while an image is applied.
  */
 public final class PreviousEpoch {
     /** The epoch of a broker that may have lost records. */
@@ -24,58 +31,123 @@ public final class PreviousEpoch {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Disk disk;
-    private final @Nullable String pageCacheId;
+    private final @Nullable String bootId;
+    private final @Nullable String copyId;
+    private long epoch = NONE;
+    private State state = State.RECOVERING;
+
+    /** Says where the acknowledged records are. A process only moves down this list. */
+    private enum State {
+        /** Records of the previous process may still be in the page cache only. */
+        RECOVERING,
+        /** All are on the disk. */
+        FORCED,
+        /** Some may be in the page cache only. */
+        CACHED,
+        /** Some may be lost, because the kernel drops pages that it has failed to write. */
+        UNKNOWN,
+        /** All are on the disk, and no more are written. */
+        CLOSED
+    }
 
     /** Creates the object for a directory that belongs to a cluster. */
     public PreviousEpoch(Disk disk) {
         this(disk, BOOT_ID);
     }
 
-    PreviousEpoch(Disk disk, Path bootId) {
+    PreviousEpoch(Disk disk, Path bootIdFile) {
         this.disk = disk;
-        pageCacheId = pageCacheId(bootId, Objects.requireNonNull(disk.root()).resolve(QuorumDirectory.LOCK));
+        bootId = bootId(bootIdFile);
+        copyId = copyId(Objects.requireNonNull(disk.root()).resolve(QuorumDirectory.LOCK));
     }
 
-    /**
-     * Identifies this run of the kernel and this copy of the directory, or returns null if that is not possible. A restored
-     * copy may lack records. It is recognized by its lock file, which is never changed otherwise.
-     */
-    private static @Nullable String pageCacheId(Path bootId, Path lock) {
+    private static @Nullable String bootId(Path file) {
         try {
-            return Files.readAllLines(bootId).get(0) + new TreeMap<>(Files.readAttributes(lock, "unix:dev,ino,ctime"));
-        } catch (IOException | RuntimeException notLinux) {
+            return Files.readAllLines(file).stream().findFirst().orElse(null);
+        } catch (IOException notLinux) {
+            return null;
+        }
+    }
+
+    /** A copy of a running broker's directory may lack records. It is recognized by the lock file, which never changes. */
+    private static @Nullable String copyId(Path lock) {
+        try {
+            return new TreeMap<>(Files.readAttributes(lock, "unix:ino,ctime")).toString();
+        } catch (IOException | UnsupportedOperationException notUnix) {
             return null;
         }
     }
 
     /** Returns the epoch of the previous process if all its records still exist, and {@link #NONE} otherwise. */
-    public long read() throws IOException {
+    public synchronized long read() throws IOException {
         Fields fields = Fields.parse(LogFiles.read(disk, FILE));
-        boolean isComplete = "true".equals(fields.optional("clean.shutdown"))
-                || (pageCacheId != null && pageCacheId.equals(fields.optional("page.cache.id")));
-        String epoch = String.valueOf(fields.optional("broker.epoch"));
         boolean hasLogs =
                 disk.exists(CheckpointFile.PATH) && !disk.list(LogFiles.LOGS).isEmpty();
-        return isComplete && hasLogs && epoch.matches("\\d{1,18}") ? Long.parseLong(epoch) : NONE;
+        try {
+            return hasLogs && isComplete(fields) ? Long.parseLong(fields.required("broker.epoch")) : NONE;
+        } catch (IllegalArgumentException missingOrDamaged) {
+            return NONE;
+        }
+    }
+
+    private boolean isComplete(Fields fields) {
+        return switch (State.valueOf(fields.required("state"))) {
+            case RECOVERING, CACHED ->
+                fields.required("copy.id").equals(copyId)
+                        && fields.required("boot.id").equals(bootId);
+            case FORCED -> fields.required("copy.id").equals(copyId);
+            case UNKNOWN -> false;
+            case CLOSED -> true;
+        };
     }
 
     /** Records the epoch of this process. Must be called before a log is changed. */
-    public void markRunning(long epoch) throws IOException {
-        write(new Fields().with("broker.epoch", epoch).with("page.cache.id", pageCacheId));
+    public synchronized void markRegistered(long brokerEpoch) throws IOException {
+        epoch = brokerEpoch;
+        write(State.RECOVERING);
     }
 
-    /** Records that the page cache cannot be trusted. The kernel may drop pages that it has failed to write. */
-    public void forget() throws IOException {
+    /**
+     * Records the durability of the replicas. Must be called before an image is applied.
+     *
+     * @param isAllForced may only be true after the recovery, which forces all logs
+     */
+    public synchronized void markDurability(boolean isAllForced) throws IOException {
+        advance(isAllForced ? State.FORCED : State.CACHED);
+    }
+
+    /** Records that only a clean shutdown proves that the logs are complete. Needs no free space. */
+    public synchronized void forget() throws IOException {
         disk.delete(FILE);
+        disk.forceDirectory(QuorumDirectory.ROOT);
+        state = State.UNKNOWN;
     }
 
     /** Records that all logs are on the disk. */
-    public void markCleanShutdown(long epoch) throws IOException {
-        write(new Fields().with("broker.epoch", epoch).with("clean.shutdown", true));
+    public synchronized void markCleanShutdown() throws IOException {
+        advance(State.CLOSED);
     }
 
-    private void write(Fields fields) throws IOException {
-        LogFiles.replace(disk, FILE, ByteBuffer.wrap(fields.toBytes()));
-        disk.forceDirectory(QuorumDirectory.ROOT);
+    private void advance(State next) throws IOException {
+        if (next.compareTo(state) > 0) {
+            write(next);
+        }
+    }
+
+    private void write(State next) throws IOException {
+        Fields fields = new Fields()
+                .with("broker.epoch", epoch)
+                .with("state", next)
+                .with("boot.id", bootId)
+                .with("copy.id", copyId);
+        try {
+            LogFiles.replace(disk, FILE, ByteBuffer.wrap(fields.toBytes()));
+            disk.forceDirectory(QuorumDirectory.ROOT);
+            state = next;
+        } catch (IOException e) {
+            // A full disk must not keep the broker from applying the deletion of a topic. Claiming nothing is always
+            // safe.
+            forget();
+        }
     }
 }

@@ -59,22 +59,22 @@ class QuorumDirectoryTest {
 
     @Test
     void epochOfAKilledBrokerCountsUntilTheMachineRestarts() throws IOException {
-        epochIn("boot 1").markRunning(7);
+        registered().markDurability(false);
         assertThat(epochIn("boot 1").read()).isEqualTo(7);
         assertThat(epochIn("boot 2").read()).isEqualTo(PreviousEpoch.NONE);
     }
 
     @Test
     void epochOfACleanShutdownCountsUntilTheNextStart() throws IOException {
-        epochIn("boot 1").markCleanShutdown(7);
+        registered().markCleanShutdown();
         assertThat(epochIn("boot 2").read()).isEqualTo(7);
-        epochIn("boot 2").markRunning(8);
+        epochIn("boot 2").markRegistered(8);
         assertThat(epochIn("boot 3").read()).isEqualTo(PreviousEpoch.NONE);
     }
 
     @Test
     void epochDoesNotCountInACopyOfARunningBroker() throws IOException {
-        epochIn("boot 1").markRunning(7);
+        registered().markDurability(true);
         disk.rename(QuorumDirectory.LOCK, "original");
         Files.copy(root.resolve("original"), root.resolve(QuorumDirectory.LOCK));
         assertThat(epochIn("boot 1").read()).isEqualTo(PreviousEpoch.NONE);
@@ -82,10 +82,34 @@ class QuorumDirectoryTest {
 
     @Test
     void epochDoesNotCountWithoutTheLogs() throws IOException {
-        PreviousEpoch epoch = epochIn("boot 1");
-        epoch.markCleanShutdown(7);
+        PreviousEpoch epoch = registered();
+        epoch.markCleanShutdown();
         disk.deleteTree("logs");
         assertThat(epoch.read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    @Test
+    void epochCountsAfterAPowerFailureIfAllReplicasWereAlwaysForced() throws IOException {
+        PreviousEpoch epoch = registered();
+        epoch.markDurability(true);
+        assertThat(epochIn("boot 2").read()).isEqualTo(7);
+        epoch.markDurability(false);
+        epoch.markDurability(true);
+        assertThat(epochIn("boot 2").read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    @Test
+    void epochDoesNotCountAfterAShutdownThatWasNotClean() throws IOException {
+        PreviousEpoch epoch = registered();
+        epoch.forget();
+        epoch.markDurability(true);
+        assertThat(epoch.read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    private PreviousEpoch registered() throws IOException {
+        PreviousEpoch epoch = epochIn("boot 1");
+        epoch.markRegistered(7);
+        return epoch;
     }
 
     private PreviousEpoch epochIn(String boot) throws IOException {

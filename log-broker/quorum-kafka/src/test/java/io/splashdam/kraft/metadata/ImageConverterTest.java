@@ -78,6 +78,20 @@ class ImageConverterTest {
         assertThat(after().features().transactionVersion()).isZero();
     }
 
+    @Test
+    void durabilityOfReplicasFollowsThePrecedenceOfSettings() {
+        var durability = new ReplicaDurability(BrokerConfig.of(Map.of("durability", "os")));
+        assertThat(durability.isAllForced(after())).isFalse();
+        assertThat(durability.isAllForced(after(setting(BROKER, "", "durability", "fsync"))))
+                .isTrue();
+        assertThat(durability.isAllForced(after(setting(BROKER, "1", "durability", "os"))))
+                .isFalse();
+        assertThat(durability.isAllForced(after(setting(TOPIC, "a", "durability", "fsync"))))
+                .isFalse();
+        assertThat(durability.isAllForced(after(setting(TOPIC, "b", "durability", "fsync"))))
+                .isTrue();
+    }
+
     private ClusterImage after(ApiMessage... records) {
         source = Images.after(source, records);
         return converter.convert(source, 3, KRaftVersion.KRAFT_VERSION_1);
