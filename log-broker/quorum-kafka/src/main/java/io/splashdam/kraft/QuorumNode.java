@@ -115,7 +115,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                         config, raft.identity().requiredClusterId(), raft.client(), Time.SYSTEM, this::onFault)
                 .build());
         listener.serve(new ControllerApis(
-                config, raft, controller, components.add(new FailureDetector(controller, raft.image()))));
+                config,
+                raft,
+                controller,
+                components.add(new FailureDetector(config.nodeId(), controller, raft.image()))));
         new SelfRegistration(
                         config.nodeId(),
                         own.advertised(),

@@ -9,8 +9,10 @@ import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatRequestData;
 import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
 import io.splashdam.shaded.kafka.controller.Controller;
 import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,11 +37,13 @@ public final class FailureDetector implements AutoCloseable {
     private final Map<Integer, Connection> connections = new ConcurrentHashMap<>();
     private final Map<Integer, Long> fencedEpochs = new HashMap<>();
     private final AtomicBoolean isCheckPending = new AtomicBoolean();
+    private final int nodeId;
     private final Controller controller;
     private final LatestImage image;
 
     /** Starts the checks. They do nothing while the controller is a standby. */
-    public FailureDetector(Controller controller, LatestImage image) {
+    public FailureDetector(int nodeId, Controller controller, LatestImage image) {
+        this.nodeId = nodeId;
         this.controller = controller;
         this.image = image;
         image.addListener(this::wakeUp);
@@ -67,19 +71,34 @@ public final class FailureDetector implements AutoCloseable {
 
     private void check() {
         isCheckPending.set(false);
-        for (BrokerRegistration broker : image.get().cluster().brokers().values()) {
-            // The second test notices a heartbeat that arrived while the ports were tried.
-            if (isSuspect(broker) && broker.nodes().stream().allMatch(Ports::isRefused) && isSuspect(broker)) {
+        if (!controller.isActive()) {
+            return;
+        }
+        Map<Integer, BrokerRegistration> brokers = image.get().cluster().brokers();
+        Map<Integer, Ports.State> states = new HashMap<>();
+        for (BrokerRegistration broker : brokers.values()) {
+            if (!broker.fenced()) {
+                states.put(broker.id(), isSuspect(broker) ? probe(broker) : Ports.State.OPEN);
+            }
+        }
+        for (int id : FencingOrder.of(states, nodeId)) {
+            BrokerRegistration broker = Objects.requireNonNull(brokers.get(id));
+            // A heartbeat may have arrived while the ports were tried.
+            if (isSuspect(broker)) {
                 fence(broker);
             }
         }
     }
 
+    private static Ports.State probe(BrokerRegistration broker) {
+        return broker.nodes().stream()
+                .map(Ports::probe)
+                .min(Comparator.naturalOrder())
+                .orElse(Ports.State.SILENT);
+    }
+
     private boolean isSuspect(BrokerRegistration broker) {
-        return controller.isActive()
-                && !broker.fenced()
-                && !isConnected(broker.id())
-                && fencedEpochs.getOrDefault(broker.id(), -1L) != broker.epoch();
+        return !isConnected(broker.id()) && fencedEpochs.getOrDefault(broker.id(), -1L) != broker.epoch();
     }
 
     private void fence(BrokerRegistration broker) {

@@ -53,6 +53,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Runs Kafka's Raft client as a voter or an observer, replays its log, and writes snapshots. Thread-safe once started. */
@@ -61,6 +62,9 @@ public final class RaftNode {
 
     /** The maximum time that a leader that shuts down waits for its successor. */
     private static final int RESIGN_TIMEOUT_MS = 1_000;
+
+    private static final int POLLS_PER_ROUND = 50;
+    private static final long MIN_ROUND_NS = 5_000_000;
 
     private final NodeIdentity identity;
     private final ListenerName listener;
@@ -197,11 +201,20 @@ public final class RaftNode {
     private void poll() {
         try {
             while (client.isRunning()) {
-                client.poll();
+                pollRound();
             }
         } catch (RuntimeException | Error e) {
             var unused = faults.handleFault("the metadata log cannot be replicated", e);
         }
+    }
+
+    /** Limits the rate of polls. An observer whose leader is gone never blocks in them, and would occupy a whole core. */
+    private void pollRound() {
+        long startNs = System.nanoTime();
+        for (int i = 0; i < POLLS_PER_ROUND && client.isRunning(); i++) {
+            client.poll();
+        }
+        LockSupport.parkNanos(MIN_ROUND_NS - (System.nanoTime() - startNs));
     }
 
     /** Returns the ids of this node and its cluster. */
@@ -249,7 +262,8 @@ public final class RaftNode {
     private boolean isMajorityStopped(boolean isStopping) {
         List<Node> voters = voters();
         long stopped = voters.stream()
-                .filter(voter -> voter.id() == identity.nodeId() ? isStopping : Ports.isRefused(voter))
+                .filter(voter ->
+                        voter.id() == identity.nodeId() ? isStopping : Ports.probe(voter) == Ports.State.REFUSED)
                 .count();
         return 2 * stopped >= voters.size();
     }

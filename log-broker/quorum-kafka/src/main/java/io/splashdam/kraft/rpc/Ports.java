@@ -14,13 +14,23 @@ public final class Ports {
 
     private Ports() {}
 
-    /** Returns whether the node's machine answers that nothing listens on the port. A silent machine does not. */
-    public static boolean isRefused(Node node) {
+    /** Describes the result of an attempt to connect, from the most to the least likely to be a running process. */
+    public enum State {
+        /** A process listens on the port. */
+        OPEN,
+        /** The machine does not answer, or cannot be found. */
+        SILENT,
+        /** The machine answers that nothing listens on the port. */
+        REFUSED
+    }
+
+    /** Connects to a node, and closes the connection again. */
+    public static State probe(Node node) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_TIMEOUT_MS);
-            return false;
+            return State.OPEN;
         } catch (IOException e) {
-            return e instanceof ConnectException;
+            return e instanceof ConnectException ? State.REFUSED : State.SILENT;
         }
     }
 
