@@ -14,6 +14,7 @@ import io.splashdam.kraft.controller.ControllerListener;
 import io.splashdam.kraft.controller.Controllers;
 import io.splashdam.kraft.controller.FailureDetector;
 import io.splashdam.kraft.controller.SelfRegistration;
+import io.splashdam.kraft.controller.VoterAdmission;
 import io.splashdam.kraft.formation.Compatibility;
 import io.splashdam.kraft.formation.Discovery;
 import io.splashdam.kraft.formation.Formation;
@@ -26,6 +27,7 @@ import io.splashdam.log.disk.Disk;
 import io.splashdam.observe.EventLine;
 import io.splashdam.shaded.kafka.common.utils.Time;
 import io.splashdam.shaded.kafka.controller.QuorumController;
+import io.splashdam.shaded.kafka.raft.QuorumConfig;
 import io.splashdam.shaded.kafka.server.fault.FaultHandlerException;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -72,7 +74,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             requests = components.add(new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS));
             startController(listener);
             raft.start();
-            awaitMetadata(discovery);
+            awaitQuorum(discovery);
             if (cluster.controllerListener() == null && !directory.hasBrokerData()) {
                 checkFirstJoin(directory);
             }
@@ -127,7 +129,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                 .send();
     }
 
-    private void awaitMetadata(Discovery discovery) throws IOException {
+    private void awaitQuorum(Discovery discovery) throws IOException {
         var loaded =
                 raft.image().when(image -> image.features().metadataVersion().isPresent());
         String reason = "there is no metadata yet; it requires a majority of "
@@ -135,6 +137,11 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         while (!waiting.until(
                 loaded.thenApply(image -> true).completeOnTimeout(false, RECHECK_MS, TimeUnit.MILLISECONDS), reason)) {
             discovery.recheck();
+        }
+        boolean joinsAsVoter = cluster.controllerListener() != null
+                && Boolean.parseBoolean(cluster.raftSettings().get(QuorumConfig.QUORUM_AUTO_JOIN_ENABLE_CONFIG));
+        if (joinsAsVoter) {
+            VoterAdmission.await(raft.identity().requiredDirectoryId(), requests, waiting);
         }
     }
 

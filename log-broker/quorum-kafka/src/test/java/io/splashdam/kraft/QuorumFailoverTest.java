@@ -60,7 +60,7 @@ class QuorumFailoverTest {
                 cluster.stop(id);
                 cluster.emptyDisk(id);
                 cluster.start(id);
-                awaitVoter(cluster, id);
+                assertIsVoter(cluster, id);
                 awaitInSync(cluster, id);
             }
         }
@@ -154,16 +154,14 @@ class QuorumFailoverTest {
                 .getAsInt();
     }
 
-    private static void awaitVoter(LocalCluster cluster, int id) throws IOException {
+    private static void assertIsVoter(LocalCluster cluster, int id) throws Exception {
         String identity = Files.readString(cluster.directory(id).resolve("quorum/node.properties"));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            eventually().untilAsserted(() -> {
-                var quorum = admin.describeMetadataQuorum().quorumInfo().get();
-                assertThat(quorum.voters())
-                        .hasSize(3)
-                        .anyMatch(voter -> identity.contains("directory.id=" + voter.replicaDirectoryId()))
-                        .allMatch(voter -> voter.logEndOffset() == quorum.highWatermark());
-            });
+
+            var quorum = admin.describeMetadataQuorum().quorumInfo().get();
+            assertThat(quorum.voters())
+                    .hasSize(3)
+                    .anyMatch(voter -> identity.contains("directory.id=" + voter.replicaDirectoryId()));
         }
     }
 

@@ -89,7 +89,7 @@ public final class RaftNode {
                 identity.controllers().values().iterator().next().name());
         var logSettings = new AbstractConfig(MetadataLogConfig.CONFIG_DEF, config.raftSettings(), false);
         client = createClient(config, openLog(directory.log(), new MetadataLogConfig(logSettings)));
-        components.onClose(client::close);
+        components.add(client);
         // The log of a static quorum (kraft.version=0) does not contain the voters. Only Apache Kafka has such quorums.
         Map<Integer, InetSocketAddress> staticVoters = config.controllerListener() == null ? addresses() : Map.of();
         var votes = new FileQuorumStateStore(

@@ -1,0 +1,43 @@
+package io.splashdam.kraft.controller;
+
+import io.splashdam.kraft.concurrent.Waiting;
+import io.splashdam.kraft.rpc.ControllerChannel;
+import io.splashdam.shaded.kafka.common.Uuid;
+import io.splashdam.shaded.kafka.common.internals.Topic;
+import io.splashdam.shaded.kafka.common.message.DescribeQuorumResponseData;
+import io.splashdam.shaded.kafka.common.requests.DescribeQuorumRequest;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Waits until a controller that has joined an existing quorum is a voter. The node is not ready before, because an operator who
+ * then replaces the next disk would destroy the majority.
+ */
+public final class VoterAdmission {
+    private static final String REASON = "the quorum has not added this node as a voter yet";
+
+    private VoterAdmission() {}
+
+    /** Blocks until the active controller has committed a set of voters that contains the directory. */
+    public static void await(Uuid directoryId, ControllerChannel channel, Waiting waiting) throws IOException {
+        while (!waiting.until(ask(directoryId, channel), REASON)) {
+            waiting.pause(REASON);
+        }
+    }
+
+    private static CompletableFuture<Boolean> ask(Uuid directoryId, ControllerChannel channel) {
+        var request = DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION);
+        return channel.send(new DescribeQuorumRequest.Builder(request))
+                .handle((response, failure) -> response instanceof DescribeQuorumResponseData quorum
+                        && quorum.topics().stream()
+                                .anyMatch(topic -> isCommittedVoter(
+                                        directoryId, topic.partitions().get(0))));
+    }
+
+    /** The leader reports a new set of voters as soon as it has appended it, so its whole log must be committed. */
+    private static boolean isCommittedVoter(Uuid directoryId, DescribeQuorumResponseData.PartitionData log) {
+        return log.currentVoters().stream()
+                        .anyMatch(voter -> voter.replicaDirectoryId().equals(directoryId))
+                && log.currentVoters().stream().allMatch(voter -> voter.logEndOffset() <= log.highWatermark());
+    }
+}
