@@ -1,6 +1,7 @@
 package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
@@ -46,11 +47,12 @@ class LongNamesTest {
         try (Splashdam again = Splashdam.open(directory);
                 RawClient client = new RawClient(again.listen(0))) {
             DescribeGroupsRequestData request = new DescribeGroupsRequestData().setGroups(List.of(group));
-            assertThat(client.ask(request, 5, DescribeGroupsResponseData.class)
-                            .groups()
-                            .get(0)
-                            .groupState())
-                    .isEqualTo("Stable");
+            var described = await().until(
+                            () -> client.ask(request, 5, DescribeGroupsResponseData.class)
+                                    .groups()
+                                    .get(0),
+                            each -> each.errorCode() != Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
+            assertThat(described.groupState()).isEqualTo("Stable");
         }
     }
 
