@@ -4,6 +4,8 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.replication.IsrChange;
+import io.splashdam.replication.IsrChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,7 @@ final class Cluster {
     final SimulatedProcess clients;
 
     private Consumer<Machine> logChangeListener = machine -> {};
+    private Consumer<IsrChange> proposalListener = change -> {};
     private long nextId;
 
     Cluster(Timeline time, int brokers, Controllers.Factory factory) {
@@ -59,6 +62,21 @@ final class Cluster {
     /** Reports that a broker is about to truncate, restart or delete a log. */
     void beforeLogChange(int brokerId) {
         logChangeListener.accept(machine(brokerId));
+    }
+
+    void setProposalListener(Consumer<IsrChange> listener) {
+        proposalListener = listener;
+    }
+
+    /** Returns a channel that reports proposals and their results. */
+    IsrChannel observed(IsrChannel channel) {
+        return (change, callback) -> {
+            proposalListener.accept(change);
+            channel.alterPartition(change, result -> {
+                history.onIsrResult(change, result);
+                callback.accept(result);
+            });
+        };
     }
 
     /** Returns a number that is unique in this simulation, for producers and records. */

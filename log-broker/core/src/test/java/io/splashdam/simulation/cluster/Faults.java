@@ -1,5 +1,6 @@
 package io.splashdam.simulation.cluster;
 
+import io.splashdam.replication.IsrChange;
 import io.splashdam.simulation.cluster.Machine.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,9 @@ final class Faults {
         if (time.oneIn(2)) {
             cluster.setLogChangeListener(this::onLogChange);
         }
+        if (time.oneIn(3)) {
+            cluster.setProposalListener(this::onProposal);
+        }
         cluster.network.setFaultsPerMille(time.anyOf(List.of(0, 2, 10, 30)));
         cluster.clients.every(time.between(250, 1_000), () -> {
             if (!hasEnded) {
@@ -55,6 +59,16 @@ final class Faults {
     private void onLogChange(Machine machine) {
         if (time.oneIn(4)) {
             crashWithin(machine, 40);
+        }
+    }
+
+    /** Delays a proposal, and meanwhile lets the replica fail that it adds to the ISR. */
+    private void onProposal(IsrChange change) {
+        if (!hasEnded && time.oneIn(12)) {
+            Machine added = cluster.machine(
+                    List.copyOf(change.isr().keySet()).get(change.isr().size() - 1));
+            cluster.network.delayNextMessage(time.between(100, 2_000));
+            time.after(0, time.oneIn(3) ? () -> pause(added) : () -> crash(added));
         }
     }
 

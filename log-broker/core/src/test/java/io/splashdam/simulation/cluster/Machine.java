@@ -2,6 +2,7 @@ package io.splashdam.simulation.cluster;
 
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.TopicImage;
 import io.splashdam.log.TopicIdPartition;
 import io.splashdam.partition.Partition;
 import io.splashdam.simulation.SimulatedCrash;
@@ -25,6 +26,7 @@ final class Machine {
     private ReplicaObserver observer;
     private @Nullable SimulatedBroker broker;
     private long cleanEpoch = Controllers.NO_EPOCH;
+    private boolean isAllForced;
     private long clockOffsetMs;
     private int metadataLagMs;
     private long deliveredOffset;
@@ -32,7 +34,7 @@ final class Machine {
 
     /** Specifies what a machine loses when it fails. */
     enum Failure {
-        /** The process ends, and the page cache survives. The broker therefore remains an eligible leader. */
+        /** The process ends, and the page cache survives. */
         KILL,
         /** A random part of all that was not forced is lost. */
         POWER_LOSS,
@@ -119,10 +121,18 @@ final class Machine {
         }
         if (broker == null) {
             cleanEpoch = session.brokerEpoch();
+            isAllForced = false;
             broker = new SimulatedBroker(cluster, this, image);
+            isAllForced = true;
         }
+        isAllForced &= image.topics().stream().noneMatch(this::hasUnforcedReplica);
         broker.onImage(image);
         session.onApplied(image);
+    }
+
+    private boolean hasUnforcedReplica(TopicImage topic) {
+        return "os".equals(topic.configs().get("durability"))
+                && topic.assignment().stream().anyMatch(each -> each.replicas().contains(id));
     }
 
     private boolean isRegisteredIn(ClusterImage image) {
@@ -140,7 +150,8 @@ final class Machine {
             case POWER_LOSS -> disk.losePower();
             case DISK_LOSS -> disk = new SimulatedDisk(time.random());
         }
-        if (failure != Failure.KILL) {
+        // As on a real node, the broker remains an eligible leader unless it may have lost flushed records.
+        if (failure == Failure.DISK_LOSS || (failure == Failure.POWER_LOSS && !isAllForced)) {
             cleanEpoch = Controllers.NO_EPOCH;
         }
     }
@@ -156,6 +167,7 @@ final class Machine {
         Timeline.Step close = () -> {
             broker.close();
             cleanEpoch = broker.directory.isClosedCleanly() ? session.brokerEpoch() : Controllers.NO_EPOCH;
+            isAllForced = true;
             time.count("clean shutdown", id);
             process.end();
             broker = null;

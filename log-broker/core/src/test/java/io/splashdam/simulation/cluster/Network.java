@@ -17,6 +17,7 @@ public final class Network {
     private final Map<Integer, SimulatedProcess> processes = new TreeMap<>();
     private final Set<Link> cut = new HashSet<>();
     private int faultsPerMille;
+    private int nextDelayMs;
 
     private record Link(int from, int to) {}
 
@@ -53,10 +54,12 @@ public final class Network {
     }
 
     private void send(int from, int to, Timeline.Step delivery) {
+        int extraMs = nextDelayMs;
+        nextDelayMs = 0;
         if (!isConnected(from, to) || isFaultDue()) {
             return;
         }
-        time.after(time.between(1, isFaultDue() ? MAX_DELAY_MS : 8), delivery);
+        time.after(extraMs + time.between(1, isFaultDue() ? MAX_DELAY_MS : 8), delivery);
         if (isFaultDue()) {
             time.after(time.between(1, MAX_DELAY_MS), delivery);
         }
@@ -73,6 +76,10 @@ public final class Network {
     /** Sets how many of 1,000 messages are dropped. As many are doubled, and as many are delayed. */
     void setFaultsPerMille(int count) {
         faultsPerMille = count;
+    }
+
+    void delayNextMessage(int delayMs) {
+        nextDelayMs = delayMs;
     }
 
     List<Integer> hosts() {

@@ -70,10 +70,7 @@ final class SimulatedBroker {
                 () -> CompletableFuture.completedFuture(cluster.nextId()),
                 GroupListener.NONE);
         coordinators = Coordinators.ofCluster(components, peers);
-        IsrChannel controller = (change, callback) -> machine.session().alterPartition(change, result -> {
-            cluster.history.onIsrResult(change, result);
-            callback.accept(result);
-        });
+        IsrChannel controller = cluster.observed(machine.session());
         replication = new SimulatedReplication(
                 directory,
                 components,

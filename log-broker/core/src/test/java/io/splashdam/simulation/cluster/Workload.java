@@ -34,11 +34,13 @@ final class Workload {
     private final Timeline time;
     private final TransactionsAreAtomic transactions;
     private final List<Client> clients = new ArrayList<>();
+    private final boolean isAllFsync;
     private boolean isStopped;
 
     Workload(Cluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
+        isAllFsync = time.oneIn(4);
         transactions = new TransactionsAreAtomic(cluster);
         createMissingTopics();
         cluster.clients.every(300, this::createMissingTopics);
@@ -93,7 +95,7 @@ final class Workload {
     private Map<String, String> configsOf(String topic) {
         Map<String, String> configs = new TreeMap<>();
         boolean isTemporary = topic.equals(TEMPORARY);
-        configs.put("durability", time.oneIn(topic.startsWith("__") ? 5 : 2) ? "os" : "fsync");
+        configs.put("durability", !isAllFsync && time.oneIn(topic.startsWith("__") ? 5 : 2) ? "os" : "fsync");
         configs.put("min.insync.replicas", isTemporary && time.oneIn(2) ? "1" : "2");
         configs.put("unclean.leader.election.enable", String.valueOf(isTemporary && time.oneIn(3)));
         configs.put("internal.segment.bytes", String.valueOf(time.between(600, 3_000)));

@@ -1,0 +1,65 @@
+package io.splashdam.kraft.simulation;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.kraft.metadata.ImageConverter;
+import io.splashdam.shaded.kafka.common.metadata.BeginTransactionRecord;
+import io.splashdam.shaded.kafka.common.metadata.EndTransactionRecord;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
+import io.splashdam.shaded.kafka.common.record.internal.RecordBatch;
+import io.splashdam.shaded.kafka.image.MetadataDelta;
+import io.splashdam.shaded.kafka.image.MetadataImage;
+import io.splashdam.shaded.kafka.image.MetadataProvenance;
+import io.splashdam.shaded.kafka.metadata.MetadataRecordSerde;
+import io.splashdam.shaded.kafka.server.common.KRaftVersion;
+import io.splashdam.simulation.cluster.Controllers;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Checks that all controllers commit the same batches, and converts these to the images of brokers. */
+final class CommittedMetadata implements Consumer<RecordBatch> {
+    private final Map<Long, RecordBatch> batches = new HashMap<>();
+    private final Consumer<ClusterImage> listener;
+    private final ImageConverter converter =
+            new ImageConverter(Controllers.CLUSTER_ID, BrokerConfig.defaults(), (resource, name) -> {
+                throw new AssertionError("Expected brokers to accept the setting " + name + " of " + resource);
+            });
+    private MetadataImage image = MetadataImage.EMPTY;
+
+    CommittedMetadata(Consumer<ClusterImage> listener) {
+        this.listener = listener;
+    }
+
+    @Override
+    public void accept(RecordBatch batch) {
+        RecordBatch first = batches.putIfAbsent(batch.baseOffset(), batch);
+        if (first != null && !first.equals(batch)) {
+            throw new AssertionError("CommittedMetadata: one controller has committed " + first + ", another " + batch);
+        }
+        if (first == null && !batch.isControlBatch()) {
+            replay(batch);
+        }
+    }
+
+    private void replay(RecordBatch batch) {
+        MetadataDelta delta = new MetadataDelta.Builder().setImage(image).build();
+        for (var record : batch) {
+            ApiMessage message = MetadataRecordSerde.INSTANCE
+                    .read(new ByteBufferAccessor(record.value()), record.valueSize())
+                    .message();
+            // Only the first records of the cluster form a transaction, and they are in one batch.
+            if (!(message instanceof BeginTransactionRecord || message instanceof EndTransactionRecord)) {
+                delta.replay(message);
+            }
+        }
+        image = delta.apply(
+                new MetadataProvenance(batch.lastOffset(), batch.partitionLeaderEpoch(), batch.maxTimestamp(), true));
+        listener.accept(converter.convert(image, SimulatedQuorum.HOSTS.size(), KRaftVersion.KRAFT_VERSION_1));
+    }
+
+    MetadataImage image() {
+        return image;
+    }
+}

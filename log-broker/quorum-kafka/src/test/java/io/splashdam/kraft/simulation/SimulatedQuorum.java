@@ -1,0 +1,221 @@
+package io.splashdam.kraft.simulation;
+
+import static io.splashdam.kraft.controller.Controllers.context;
+
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.kraft.formation.FirstVoters;
+import io.splashdam.kraft.formation.NodeIdentity;
+import io.splashdam.log.TopicIdPartition;
+import io.splashdam.shaded.kafka.common.ElectionType;
+import io.splashdam.shaded.kafka.common.Uuid;
+import io.splashdam.shaded.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatRequestData;
+import io.splashdam.shaded.kafka.common.message.CreateTopicsRequestData;
+import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
+import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
+import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
+import io.splashdam.shaded.kafka.common.protocol.Errors;
+import io.splashdam.shaded.kafka.controller.ControllerRequestContext;
+import io.splashdam.shaded.kafka.controller.QuorumController;
+import io.splashdam.shaded.kafka.raft.LeaderAndEpoch;
+import io.splashdam.simulation.cluster.Controllers;
+import io.splashdam.simulation.cluster.Network;
+import io.splashdam.simulation.cluster.SimulatedProcess;
+import io.splashdam.simulation.cluster.Timeline;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Runs three of Kafka's controllers as the control plane of a simulated cluster. Loaded by {@link DeterministicClasses}. */
+public final class SimulatedQuorum implements Controllers {
+    public static final Factory FACTORY = SimulatedQuorum::new;
+
+    static final List<Integer> HOSTS = List.of(FIRST_HOST, FIRST_HOST + 1, FIRST_HOST + 2);
+    static final ControllerRequestContext CONTEXT =
+            context(new RequestHeaderData().setRequestApiVersion(ApiKeys.ALTER_PARTITION.latestVersion()));
+
+    private static final Map<Integer, BrokerConfig> CONFIGS =
+            HOSTS.stream().collect(Collectors.toMap(host -> host, SimulatedQuorum::configOf));
+
+    final Timeline time;
+    final Network network;
+
+    private final CommittedMetadata metadata;
+    private final Map<Integer, SimulatedController> nodes = new TreeMap<>();
+    private final SimulatedProcess administrator;
+    private boolean hasLostDisk;
+
+    private SimulatedQuorum(Timeline time, Network network, Consumer<ClusterImage> committed) {
+        this.time = time;
+        this.network = network;
+        SeededUuid.RANDOM.set(time.random());
+        metadata = new CommittedMetadata(committed);
+        administrator = network.startProcess(FIRST_HOST - 1);
+        Map<Integer, MemoryRaftStorage> disks = new TreeMap<>();
+        Map<Integer, Uuid> founders = new TreeMap<>();
+        HOSTS.forEach(host -> disks.put(host, new MemoryRaftStorage(metadata)));
+        disks.forEach((host, disk) -> founders.put(host, disk.directoryId));
+        disks.forEach((host, disk) -> {
+            var identity = new NodeIdentity(
+                    host,
+                    disk.directoryId,
+                    CLUSTER_ID,
+                    founders,
+                    CONFIGS.get(host).cluster().voters());
+            FirstVoters.write(identity, disk.firstVoters, new SimulatedTime(administrator));
+            start(host, disk);
+        });
+    }
+
+    private static BrokerConfig configOf(int host) {
+        return BrokerConfig.of(Map.of(
+                "node.id", String.valueOf(host),
+                "process.roles", "controller",
+                "controller.quorum.voters",
+                        HOSTS.stream().map(each -> each + "@controller:" + each).collect(Collectors.joining(",")),
+                "broker.session.timeout.ms", String.valueOf(SESSION_TIMEOUT_MS),
+                "broker.heartbeat.interval.ms", String.valueOf(HEARTBEAT_INTERVAL_MS)));
+    }
+
+    private void start(int host, MemoryRaftStorage disk) {
+        nodes.put(host, new SimulatedController(this, CONFIGS.get(host), disk));
+    }
+
+    SimulatedController node(int host) {
+        return nodes.get(host);
+    }
+
+    /** Returns the leader that a random controller knows of, which may be a former one. */
+    private int findLeader() {
+        int asked = time.anyOf(HOSTS);
+        return node(asked).raft.leaderAndEpoch().leaderId().orElse(asked);
+    }
+
+    /** Sends a request to the presumed active controller, once. */
+    <R> void call(
+            SimulatedProcess from,
+            Function<QuorumController, CompletableFuture<R>> request,
+            Consumer<R> onResponse,
+            Consumer<Errors> onError) {
+        int host = findLeader();
+        Network.Handler<Runnable> handler = reply -> CompletableFuture.completedStage(node(host).controller)
+                .thenCompose(request)
+                .whenComplete((response, error) -> reply.accept(
+                        error == null
+                                ? () -> onResponse.accept(response)
+                                : () -> onError.accept(Errors.forException(error))));
+        network.call(from, host, handler, Runnable::run, () -> onError.accept(Errors.REQUEST_TIMED_OUT));
+    }
+
+    private <R> void administer(Function<QuorumController, CompletableFuture<R>> request) {
+        call(administrator, request, response -> time.trace(response::toString), error -> {});
+    }
+
+    @Override
+    public Session register(SimulatedProcess broker, long cleanEpoch) {
+        return new QuorumSession(this, broker, cleanEpoch);
+    }
+
+    /** Sends the same heartbeat as the {@code FailureDetector}. */
+    @Override
+    public void fence(int brokerId) {
+        var heartbeat = new BrokerHeartbeatRequestData()
+                .setBrokerId(brokerId)
+                .setBrokerEpoch(metadata.image().cluster().broker(brokerId).epoch())
+                .setWantFence(true);
+        administer(controller -> controller.processBrokerHeartbeat(CONTEXT, heartbeat));
+    }
+
+    @Override
+    public List<Integer> hosts() {
+        return HOSTS;
+    }
+
+    @Override
+    public void createTopic(String name, Map<String, String> configs, List<List<Integer>> assignment) {
+        var topic = new CreateTopicsRequestData.CreatableTopic()
+                .setName(name)
+                .setNumPartitions(-1)
+                .setReplicationFactor((short) -1);
+        configs.forEach((key, value) -> topic.configs()
+                .add(new CreateTopicsRequestData.CreatableTopicConfig()
+                        .setName(key)
+                        .setValue(value)));
+        for (int number = 0; number < assignment.size(); number++) {
+            topic.assignments()
+                    .add(new CreateTopicsRequestData.CreatableReplicaAssignment()
+                            .setPartitionIndex(number)
+                            .setBrokerIds(assignment.get(number)));
+        }
+        var request = new CreateTopicsRequestData();
+        request.topics().add(topic);
+        administer(controller -> controller.createTopics(CONTEXT, request, Set.of(), false));
+    }
+
+    @Override
+    public void deleteTopic(UUID id) {
+        administer(controller -> controller.deleteTopics(
+                CONTEXT, List.of(new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()))));
+    }
+
+    @Override
+    public void reassign(TopicIdPartition id, List<Integer> replicas) {
+        var partition = new AlterPartitionReassignmentsRequestData.ReassignablePartition()
+                .setPartitionIndex(id.partition())
+                .setReplicas(replicas);
+        var topic = new AlterPartitionReassignmentsRequestData.ReassignableTopic()
+                .setName(id.topic())
+                .setPartitions(List.of(partition));
+        administer(controller -> controller.alterPartitionReassignments(
+                CONTEXT, new AlterPartitionReassignmentsRequestData().setTopics(List.of(topic))));
+    }
+
+    @Override
+    public void electPreferredLeader(TopicIdPartition id) {
+        var request = new ElectLeadersRequestData().setElectionType(ElectionType.PREFERRED.value);
+        request.topicPartitions()
+                .add(new ElectLeadersRequestData.TopicPartitions()
+                        .setTopic(id.topic())
+                        .setPartitions(List.of(id.partition())));
+        administer(controller -> controller.electLeaders(CONTEXT, request));
+    }
+
+    @Override
+    public void injectFault() {
+        int host = time.oneIn(3) ? time.anyOf(HOSTS) : findLeader();
+        SimulatedController node = node(host);
+        if (time.oneIn(3)) {
+            time.count("controller paused", host);
+            node.process.pause(time.between(100, 3_000));
+        } else if (node.process.isAlive()) {
+            node.process.end();
+            node.storage.crash();
+            // Three voters can replace one lost disk at a time.
+            boolean losesDisk = !hasLostDisk && time.oneIn(3);
+            hasLostDisk |= losesDisk;
+            time.count(losesDisk ? "controller emptied" : "controller crashed", host);
+            time.after(
+                    time.between(1, 2_000),
+                    losesDisk
+                            ? () -> joinWithEmptyDisk(host, node.raft.leaderAndEpoch())
+                            : () -> start(host, node.storage));
+        }
+    }
+
+    /** Waits like {@code Discovery} until another node leads. A Raft client fails if others still name it as their leader. */
+    private void joinWithEmptyDisk(int host, LeaderAndEpoch lastKnown) {
+        LeaderAndEpoch known = node(time.anyOf(HOSTS)).raft.leaderAndEpoch();
+        if (known.leaderId().orElse(host) != host && known.epoch() >= lastKnown.epoch()) {
+            start(host, new MemoryRaftStorage(metadata));
+        } else {
+            time.after(100, () -> joinWithEmptyDisk(host, lastKnown));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.splashdam.kraft.simulation;
+
+import io.splashdam.shaded.kafka.common.errors.TimeoutException;
+import io.splashdam.shaded.kafka.common.utils.Time;
+import io.splashdam.shaded.kafka.raft.ExpirationService;
+import io.splashdam.simulation.cluster.SimulatedProcess;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Gives Kafka's classes the clock and the timers of a simulated process. */
+record SimulatedTime(SimulatedProcess process) implements Time, ExpirationService {
+    private static final long START_WALL_MS = 1_700_000_000_000L;
+
+    @Override
+    public long milliseconds() {
+        return START_WALL_MS + process.nowMs();
+    }
+
+    @Override
+    public long nanoseconds() {
+        return TimeUnit.MILLISECONDS.toNanos(process.nowMs());
+    }
+
+    @Override
+    public void sleep(long durationMs) {
+        throw new AssertionError("Expected nothing to sleep in a simulation");
+    }
+
+    @Override
+    public <T> CompletableFuture<T> failAfter(long timeoutMs) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        process.after(timeoutMs, () -> future.completeExceptionally(new TimeoutException()));
+        return future;
+    }
+}
