@@ -96,7 +96,7 @@ final class Replicas implements MetadataListener {
     private static List<TopicIdPartition> assigned(TopicImage topic, ClusterImage image) {
         List<TopicIdPartition> ids = new ArrayList<>();
         for (int number = 0; number < topic.partitions(); number++) {
-            if (image.partition(topic, number).replicas().contains(image.nodeId())) {
+            if (isHosted(image.partition(topic, number), image.nodeId())) {
                 ids.add(new TopicIdPartition(topic.id(), topic.name(), number));
             }
         }
@@ -108,7 +108,15 @@ final class Replicas implements MetadataListener {
         TopicImage topic = image.topic(id.topicId());
         PartitionImage state =
                 topic == null || id.partition() >= topic.partitions() ? null : image.partition(topic, id.partition());
-        return state != null && state.replicas().contains(image.nodeId()) ? state : null;
+        return state != null && isHosted(state, image.nodeId()) ? state : null;
+    }
+
+    /**
+     * If a reassignment completes below {@code min.insync.replicas}, Kafka's controller keeps the removed replicas as
+     * eligible leaders, and may elect them once they are assigned again. They must keep their logs for that long.
+     */
+    private static boolean isHosted(PartitionImage state, int nodeId) {
+        return state.replicas().contains(nodeId) || state.eligibleLeaders().contains(nodeId);
     }
 
     @Override
