@@ -26,9 +26,9 @@ public final class ClusterSimulation {
      */
     public record Outcome(long digest, Map<String, Long> counts) {}
 
-    /** Runs the seeds that the properties {@code cluster.seed} and {@code cluster.seeds} name. */
+    /** Runs the seeds that the properties {@code simulation.seed} and {@code simulation.seeds} name. */
     public void soak() {
-        run(Long.getLong("cluster.seed", 1_000), Integer.getInteger("cluster.seeds", 2_000));
+        run(Long.getLong("simulation.seed", 1_000), Integer.getInteger("simulation.seeds", 2_000));
     }
 
     /** Runs consecutive seeds. Prints and returns the sums of their events. */
@@ -57,8 +57,8 @@ public final class ClusterSimulation {
                     "Seed " + seed + " failed at " + time.nowMs() + " ms: " + e.getMessage() + "\nRepeat with: mvn -pl "
                             + module
                             + " -am verify -Dfast -Psoak -Dtest=" + test.getSimpleName()
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dcluster.seed=" + seed
-                            + " -Dcluster.seeds=1 -Dcluster.trace",
+                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed=" + seed
+                            + " -Dsimulation.seeds=1 -Dsimulation.trace",
                     e);
         }
     }

@@ -62,13 +62,21 @@ final class Faults {
         }
     }
 
-    /** Delays a proposal, and meanwhile lets the replica fail that it adds to the ISR. */
+    /** Delays a proposal, while the replica that it adds to the ISR is fenced or restarted, and cannot fetch. */
     private void onProposal(IsrChange change) {
         if (!hasEnded && time.oneIn(12)) {
             Machine added = cluster.machine(
                     List.copyOf(change.isr().keySet()).get(change.isr().size() - 1));
-            cluster.network.delayNextMessage(time.between(100, 2_000));
-            time.after(0, time.oneIn(3) ? () -> pause(added) : () -> crash(added));
+            int delayMs = time.between(100, 1_500);
+            cluster.network.delayNextMessage(delayMs);
+            cluster.machines.forEach(each -> cut(each.id, added.id, delayMs + 100));
+            time.after(0, () -> {
+                if (time.oneIn(2)) {
+                    added.fail(time.anyOf(failures));
+                }
+                cluster.controllers.fence(added.id);
+                added.start();
+            });
         }
     }
 

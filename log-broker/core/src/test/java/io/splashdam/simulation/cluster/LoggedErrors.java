@@ -16,7 +16,7 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
     private final @Nullable Level levelBefore = logger.getLevel();
 
     LoggedErrors() {
-        boolean isTracing = Boolean.getBoolean("cluster.trace");
+        boolean isTracing = Boolean.getBoolean("simulation.trace");
         FIRST.remove();
         start();
         logger.addAppender(this);

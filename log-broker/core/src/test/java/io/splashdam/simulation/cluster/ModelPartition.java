@@ -19,6 +19,7 @@ final class ModelPartition {
     private final Set<Integer> eligible = new TreeSet<>();
     private PartitionImage state;
     private List<Integer> target;
+    private List<Integer> adding = List.of();
     private int lastLeader;
 
     ModelPartition(List<Integer> replicas, Map<String, String> configs, IntPredicate isActive) {
@@ -45,6 +46,7 @@ final class ModelPartition {
     }
 
     void reassign(List<Integer> replicas) {
+        adding = replicas.stream().filter(id -> !state.replicas().contains(id)).toList();
         target = replicas;
         setIsr(state.isr());
     }
@@ -55,7 +57,7 @@ final class ModelPartition {
     }
 
     private void change(List<Integer> proposedIsr, int preferred, int unclean) {
-        List<Integer> replicas = proposedIsr.containsAll(target)
+        List<Integer> replicas = isReassigned(proposedIsr)
                 ? target
                 : Stream.concat(target.stream(), state.replicas().stream())
                         .distinct()
@@ -74,6 +76,15 @@ final class ModelPartition {
         }
     }
 
+    private boolean isReassigned(List<Integer> isr) {
+        boolean isShrinking = adding.isEmpty()
+                || adding.size()
+                        < state.replicas().stream()
+                                .filter(id -> !target.contains(id))
+                                .count();
+        return isr.containsAll(isShrinking ? target : adding);
+    }
+
     private int chooseLeader(List<Integer> replicas, List<Integer> isr, int preferred) {
         List<Integer> candidates = new ArrayList<>(List.of(preferred, state.leader()));
         candidates.addAll(replicas);
@@ -84,7 +95,11 @@ final class ModelPartition {
         if (allowsUncleanElection) {
             candidates.addAll(replicas);
         }
-        return candidates.stream().filter(isActive::test).findFirst().orElse(NONE);
+        return candidates.stream()
+                .filter(replicas::contains)
+                .filter(isActive::test)
+                .findFirst()
+                .orElse(NONE);
     }
 
     private void commit(List<Integer> replicas, List<Integer> isr, int leader) {

@@ -76,6 +76,22 @@ class RareHistoriesTest {
     }
 
     @Test
+    void aReplicaThatWasMovedAwayKeepsItsLogWhileItIsAnEligibleLeader() throws IOException {
+        Script script = new Script(List.of(1, 2), 2, Map.of());
+        script.commit("m1");
+        script.fail(2, KILL);
+        script.controller.reassign(script.partition.id, List.of(3, 2));
+        script.awaitLeader(3);
+        script.cluster.time.runFor(100);
+        script.fail(3, KILL);
+
+        script.controller.reassign(script.partition.id, List.of(1, 2));
+
+        script.awaitLeader(1);
+        assertThat(script.keysOn(1)).containsExactly("m1");
+    }
+
+    @Test
     void theFirstSegmentOfANewReplicaDoesNotExpireAtOnce() throws IOException {
         Script script = new Script(List.of(1), 1, Map.of());
         script.commit("deleted", "kept");

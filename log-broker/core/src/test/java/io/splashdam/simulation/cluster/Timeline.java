@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** Provides the time and the random numbers of a simulation, and runs its steps in the order of their times. */
 public final class Timeline {
-    private static final boolean IS_TRACING = Boolean.getBoolean("cluster.trace");
+    private static final boolean IS_TRACING = Boolean.getBoolean("simulation.trace");
 
     /** More steps within one millisecond are taken as an endless loop. */
     private static final int MAX_STEPS_AT_ONCE = 50_000;
@@ -96,7 +96,7 @@ public final class Timeline {
         trace(() -> event + ": " + subject);
     }
 
-    /** Prints a line if the property {@code cluster.trace} is set. */
+    /** Prints a line if the property {@code simulation.trace} is set. */
     public void trace(Supplier<String> line) {
         if (IS_TRACING) {
             System.out.println(nowMs + " " + line.get());

@@ -1,6 +1,7 @@
 package io.splashdam.simulation.cluster;
 
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.partition.AppendRule;
@@ -162,6 +163,20 @@ final class Workload {
         }
     }
 
+    /** Kafka's controller leaves a partition offline if its only eligible leaders have been moved away. */
+    private void moveBackEligibleLeaders() {
+        for (PartitionHistory each : cluster.history.existing()) {
+            PartitionImage state = each.state();
+            if (state.leader() == PartitionImage.NO_LEADER && !state.replicas().containsAll(state.eligibleLeaders())) {
+                cluster.controllers.reassign(
+                        each.id,
+                        Stream.concat(state.eligibleLeaders().stream(), state.replicas().stream())
+                                .distinct()
+                                .toList());
+            }
+        }
+    }
+
     private void deleteTopic() {
         TopicImage topic = cluster.history.image().topic(TEMPORARY);
         if (topic != null) {
@@ -174,6 +189,7 @@ final class Workload {
     void finish() {
         isStopped = true;
         clients.forEach(Client::stop);
+        cluster.clients.every(3_000, this::moveBackEligibleLeaders);
         for (Client client : clients) {
             // A coordinator that has lost records may be unable to end its transactions.
             cluster.await(

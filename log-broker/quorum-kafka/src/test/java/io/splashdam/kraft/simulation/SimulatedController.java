@@ -74,7 +74,7 @@ final class SimulatedController {
                 storage.directoryId,
                 MetadataRecordSerde.INSTANCE,
                 channel,
-                new RaftPolling(process, () -> raft.poll()),
+                new RaftPolling(process, this::poll),
                 storage,
                 new SmallBuffers(),
                 clock,
@@ -93,6 +93,21 @@ final class SimulatedController {
         channel.watch(client);
         client.initialize(Map.of(), storage, new Metrics(clock), ignored -> {});
         return client;
+    }
+
+    private void poll() {
+        try {
+            raft.poll();
+        } catch (IllegalArgumentException e) {
+            // Kafka's client fails if the leader resigns before an empty node has fetched the voters. The node exits
+            // then.
+            if (storage.endOffset().offset() > 0 || !e.getMessage().startsWith("Unknown leader endpoints")) {
+                throw e;
+            }
+            process.end();
+            quorum.time.count("empty controller exited", process.host());
+            quorum.time.after(500, () -> quorum.start(process.host(), storage));
+        }
     }
 
     /** The constructor that takes a message queue and random numbers is not public. */

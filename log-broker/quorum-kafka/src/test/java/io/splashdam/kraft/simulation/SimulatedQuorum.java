@@ -84,7 +84,7 @@ public final class SimulatedQuorum implements Controllers {
                 "broker.heartbeat.interval.ms", String.valueOf(HEARTBEAT_INTERVAL_MS)));
     }
 
-    private void start(int host, MemoryRaftStorage disk) {
+    void start(int host, MemoryRaftStorage disk) {
         nodes.put(host, new SimulatedController(this, CONFIGS.get(host), disk));
     }
 
@@ -211,8 +211,8 @@ public final class SimulatedQuorum implements Controllers {
 
     /** Waits like {@code Discovery} until another node leads. A Raft client fails if others still name it as their leader. */
     private void joinWithEmptyDisk(int host, LeaderAndEpoch lastKnown) {
-        LeaderAndEpoch known = node(time.anyOf(HOSTS)).raft.leaderAndEpoch();
-        if (known.leaderId().orElse(host) != host && known.epoch() >= lastKnown.epoch()) {
+        SimulatedController asked = node(time.anyOf(HOSTS));
+        if (asked.process.isAlive() && asked.controller.curClaimEpoch() >= lastKnown.epoch()) {
             start(host, new MemoryRaftStorage(metadata));
         } else {
             time.after(100, () -> joinWithEmptyDisk(host, lastKnown));
