@@ -43,6 +43,10 @@ final class Replication implements MetadataListener, AutoCloseable {
     /** The leader epoch of a replica that has no role yet. */
     private static final int NO_EPOCH = -1;
 
+    /** A log that is only kept must not fetch: it could join the ISR, and then be deleted because of a late image. */
+    private static final PartitionImage MOVED_AWAY =
+            new PartitionImage(List.of(), List.of(), PartitionImage.NO_LEADER, NO_EPOCH, NO_EPOCH);
+
     private final LocalStorage storage;
     private final Partitions partitions;
     private final Scheduler scheduler;
@@ -133,12 +137,14 @@ final class Replication implements MetadataListener, AutoCloseable {
     private @Nullable PartitionImage stateOf(Partition partition) {
         BrokerImage self = image.broker(image.nodeId());
         boolean isRegistered = self != null && self.epoch() == brokerEpoch;
-        return isClosed
-                        || !isRegistered
-                        || partition.log().isDeleted()
-                        || partition.log().isFailed()
-                ? null
-                : Replicas.assignmentOf(partition.log().id(), image);
+        if (isClosed
+                || !isRegistered
+                || partition.log().isDeleted()
+                || partition.log().isFailed()) {
+            return null;
+        }
+        PartitionImage state = Replicas.assignmentOf(partition.log().id(), image);
+        return state == null || state.replicas().contains(image.nodeId()) ? state : MOVED_AWAY;
     }
 
     private void closeOutdated() {
