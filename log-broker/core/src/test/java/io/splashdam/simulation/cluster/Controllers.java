@@ -62,6 +62,8 @@ public interface Controllers {
 
     void electPreferredLeader(TopicIdPartition partition);
 
+    void electUncleanLeader(TopicIdPartition partition);
+
     /** Pauses or restarts a controller. The fault ends by itself. */
     void injectFault();
 }

@@ -169,6 +169,11 @@ final class ModelController implements Controllers {
     }
 
     @Override
+    public void electUncleanLeader(TopicIdPartition partition) {
+        change(partition, ModelPartition::electUnclean);
+    }
+
+    @Override
     public void injectFault() {
         process.pause(time.between(100, 1_200));
     }

@@ -56,6 +56,12 @@ final class ModelPartition {
         change(state.isr(), preferred, NONE);
     }
 
+    /** Elects the last leader, although there are eligible ones. */
+    void electUnclean() {
+        eligible.clear();
+        elect(lastLeader);
+    }
+
     private void change(List<Integer> proposedIsr, int preferred, int unclean) {
         List<Integer> replicas = isReassigned(proposedIsr)
                 ? target

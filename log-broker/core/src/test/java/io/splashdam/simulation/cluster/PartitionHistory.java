@@ -73,6 +73,10 @@ final class PartitionHistory {
         return isProtected;
     }
 
+    void allowLoss() {
+        isProtected = false;
+    }
+
     void allowDeletionTo(long offset) {
         deletableTo = Math.max(deletableTo, offset);
     }

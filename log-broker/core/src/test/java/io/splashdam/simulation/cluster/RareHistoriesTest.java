@@ -83,12 +83,30 @@ class RareHistoriesTest {
         script.controller.reassign(script.partition.id, List.of(3, 2));
         script.awaitLeader(3);
         script.cluster.time.runFor(100);
-        script.fail(3, KILL);
-
+        script.isolate(3);
         script.controller.reassign(script.partition.id, List.of(1, 2));
+
+        script.fail(3, KILL);
 
         script.awaitLeader(1);
         assertThat(script.keysOn(1)).containsExactly("m1");
+    }
+
+    @Test
+    void aKeptLogDoesNotJoinTheIsrBeforeItsBrokerKnowsThatItIsAssignedAgain() {
+        Script script = new Script(List.of(1, 2), 2, Map.of());
+        script.commit("m1");
+        script.fail(2, KILL);
+        script.controller.reassign(script.partition.id, List.of(3, 2));
+        script.cluster.time.runFor(500);
+        script.cluster.machine(1).setMetadataLag(5_000);
+        script.start(2);
+        script.awaitIsr(3, 2);
+
+        script.controller.reassign(script.partition.id, List.of(3, 2, 1));
+        script.cluster.time.runFor(2_000);
+
+        assertThat(script.partition.state().isr()).containsExactlyInAnyOrder(2, 3);
     }
 
     @Test

@@ -164,15 +164,15 @@ final class Workload {
     }
 
     /** Kafka's controller leaves a partition offline if its only eligible leaders have been moved away. */
-    private void moveBackEligibleLeaders() {
+    private void electUncleanLeaders() {
         for (PartitionHistory each : cluster.history.existing()) {
             PartitionImage state = each.state();
-            if (state.leader() == PartitionImage.NO_LEADER && !state.replicas().containsAll(state.eligibleLeaders())) {
-                cluster.controllers.reassign(
-                        each.id,
-                        Stream.concat(state.eligibleLeaders().stream(), state.replicas().stream())
-                                .distinct()
-                                .toList());
+            if (state.leader() == PartitionImage.NO_LEADER
+                    && !state.eligibleLeaders().isEmpty()
+                    && Collections.disjoint(state.replicas(), state.eligibleLeaders())) {
+                time.count("unclean election requested", each.id);
+                each.allowLoss();
+                cluster.controllers.electUncleanLeader(each.id);
             }
         }
     }
@@ -189,7 +189,7 @@ final class Workload {
     void finish() {
         isStopped = true;
         clients.forEach(Client::stop);
-        cluster.clients.every(3_000, this::moveBackEligibleLeaders);
+        cluster.clients.every(3_000, this::electUncleanLeaders);
         for (Client client : clients) {
             // A coordinator that has lost records may be unable to end its transactions.
             cluster.await(

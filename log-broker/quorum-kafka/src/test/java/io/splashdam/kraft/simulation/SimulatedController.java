@@ -31,8 +31,11 @@ import io.splashdam.shaded.kafka.server.common.KRaftVersion;
 import io.splashdam.simulation.cluster.SimulatedProcess;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -50,6 +53,9 @@ final class SimulatedController {
 
     private final SimulatedQuorum quorum;
     private final SimulatedTime clock;
+
+    /** The requests of the current poll, sorted by receiver, because Kafka's order differs between JVMs. */
+    private final Map<Integer, List<Runnable>> outbox = new TreeMap<>();
 
     SimulatedController(SimulatedQuorum quorum, BrokerConfig config, MemoryRaftStorage storage) {
         this.quorum = quorum;
@@ -98,10 +104,12 @@ final class SimulatedController {
     private void poll() {
         try {
             raft.poll();
-        } catch (IllegalArgumentException e) {
-            // Kafka's client fails if the leader resigns before an empty node has fetched the voters. The node exits
-            // then.
-            if (storage.endOffset().offset() > 0 || !e.getMessage().startsWith("Unknown leader endpoints")) {
+            outbox.values().forEach(requests -> requests.forEach(Runnable::run));
+            outbox.clear();
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            // Before an empty node has fetched the voters, its restart or a resignation can make it exit.
+            if (storage.endOffset().offset() > 0
+                    || !e.getMessage().matches("(Unknown leader endpoints|Expected to be Follower).*")) {
                 throw e;
             }
             process.end();
@@ -158,13 +166,14 @@ final class SimulatedController {
         public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
             CompletableFuture<ApiMessage> response = new CompletableFuture<>();
             int host = request.destination().port();
-            quorum.network.<ApiMessage>call(
+            Runnable call = () -> quorum.network.<ApiMessage>call(
                     process,
                     host,
                     reply -> quorum.node(host).handle(request).thenAccept(reply),
                     response::complete,
                     () -> response.complete(RaftUtil.errorResponse(
                             ApiKeys.forId(request.data().apiKey()), Errors.BROKER_NOT_AVAILABLE)));
+            outbox.computeIfAbsent(host, each -> new ArrayList<>()).add(call);
             return response.thenApply(
                     data -> new RaftResponse.Inbound(request.correlationId(), data, request.destination()));
         }

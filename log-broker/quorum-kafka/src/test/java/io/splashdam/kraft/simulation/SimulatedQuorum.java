@@ -179,7 +179,16 @@ public final class SimulatedQuorum implements Controllers {
 
     @Override
     public void electPreferredLeader(TopicIdPartition id) {
-        var request = new ElectLeadersRequestData().setElectionType(ElectionType.PREFERRED.value);
+        elect(id, ElectionType.PREFERRED);
+    }
+
+    @Override
+    public void electUncleanLeader(TopicIdPartition id) {
+        elect(id, ElectionType.UNCLEAN);
+    }
+
+    private void elect(TopicIdPartition id, ElectionType type) {
+        var request = new ElectLeadersRequestData().setElectionType(type.value);
         request.topicPartitions()
                 .add(new ElectLeadersRequestData.TopicPartitions()
                         .setTopic(id.topic())
