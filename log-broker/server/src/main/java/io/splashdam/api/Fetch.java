@@ -5,6 +5,7 @@ import io.splashdam.net.PendingResponse;
 import io.splashdam.wire.DecodedRequest;
 import io.splashdam.wire.FetchResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -35,6 +36,10 @@ final class Fetch {
     private final ApiContext context;
     private final FetchSessions sessions;
     private final Set<DelayedFetch> waiting = ConcurrentHashMap.newKeySet();
+
+    /** A follower starts a new session on each connection, and reconnects whenever it gets further partitions. */
+    private final Map<Connection, Integer> followerSessions = new ConcurrentHashMap<>();
+
     private volatile boolean isClosing;
 
     Fetch(ApiContext context) {
@@ -56,6 +61,10 @@ final class Fetch {
                     decoded.header(), 0, found.error(), FetchSession.NO_SESSION, List.of(), List.of()));
             return;
         }
+        FetchSession session = found.session();
+        if (session != null && !found.isIncremental() && decoded.request().replicaId() >= 0) {
+            followerSessions.put(connection, session.id());
+        }
         FetchRead read = new FetchRead(context, decoded, found, timedRequest);
         if (isClosing || read.tryRead()) {
             pendingResponse.send(read.toResponse());
@@ -65,8 +74,12 @@ final class Fetch {
         }
     }
 
-    /** Cancels the waiting requests of a closed connection. */
+    /** Cancels the waiting requests of a closed connection, and ends its session if it was a follower's. */
     void onClose(Connection connection) {
+        Integer sessionId = followerSessions.remove(connection);
+        if (sessionId != null) {
+            sessions.remove(sessionId);
+        }
         for (DelayedFetch fetch : waiting) {
             if (fetch.isOn(connection)) {
                 fetch.cancel();

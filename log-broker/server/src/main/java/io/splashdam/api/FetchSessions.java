@@ -129,7 +129,7 @@ public final class FetchSessions {
         partitions += cachedSession.countedPartitions;
     }
 
-    private void remove(int id) {
+    synchronized void remove(int id) {
         CachedSession removed = byId.remove(id);
         if (removed != null) {
             partitions -= removed.countedPartitions;

@@ -1,6 +1,7 @@
 package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import java.util.ArrayList;
@@ -228,6 +229,16 @@ class FetchTest {
                 request(0, 1, partition(0, 0)).setSessionId(opened.sessionId()).setSessionEpoch(-1));
         assertThat(last.sessionId()).isZero();
         assertThat(fetch(in(opened, 1)).errorCode()).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
+    }
+
+    @Test
+    void sessionOfAFollowerEndsWithItsConnection() {
+        FetchRequestData first =
+                request(0, 1, partition(0, 0)).setSessionEpoch(0).setReplicaId(2);
+        FetchRequestData probe = in(producer.ask(first, 12, FetchResponseData.class), 5);
+        assertThat(fetch(probe).errorCode()).isEqualTo(Errors.INVALID_FETCH_SESSION_EPOCH.code());
+        producer.close();
+        await().until(() -> fetch(probe).errorCode() == Errors.FETCH_SESSION_ID_NOT_FOUND.code());
     }
 
     @Test
