@@ -169,7 +169,7 @@ public final class ReplicaFetcher {
 
     private void append(Round current, Follower follower, Records records) {
         if (!records.batches().hasRemaining()) {
-            takeOffsets(current, follower, records);
+            onCopied(current, follower, records);
             return;
         }
         Partition partition = follower.partition();
@@ -179,13 +179,15 @@ public final class ReplicaFetcher {
         AppendCallback callback = new AppendCallback() {
             @Override
             public void onAppended(long baseOffset, long logAppendTimeMs) {
-                takeOffsets(current, follower, records);
+                onCopied(current, follower, records);
                 finishStep(current);
             }
 
             @Override
             public void onRejected(ErrorCode error, String message) {
                 delay(follower, message);
+                // If the disk is full, the leader's deletions must still free space here.
+                takeOffsets(current, partition, records);
                 finishStep(current);
             }
         };
@@ -193,9 +195,12 @@ public final class ReplicaFetcher {
                 .submit(() -> services.ring().tryAppend(partition, records.batches(), AppendRule.COPY, callback));
     }
 
-    private synchronized void takeOffsets(Round current, Follower follower, Records leaders) {
-        Partition partition = follower.partition();
+    private synchronized void onCopied(Round current, Follower follower, Records leaders) {
         follower.backoff().reset();
+        takeOffsets(current, follower.partition(), leaders);
+    }
+
+    private synchronized void takeOffsets(Round current, Partition partition, Records leaders) {
         partition.followHighWatermark(leaders.highWatermark());
         long startOffset = Math.min(leaders.logStartOffset(), partition.highWatermark());
         if (startOffset > partition.startOffset()) {
