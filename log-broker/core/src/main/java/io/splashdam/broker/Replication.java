@@ -222,9 +222,10 @@ final class Replication implements MetadataListener, AutoCloseable {
         due.forEach(each -> finders.put(each.partition().log(), each::plan));
         try {
             storage.directory().checkpointer().truncate(finders);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+            // A log may be cut halfway, so it must not get a role again.
             log.error("Could not truncate {}: {}", finders.keySet(), FailureText.of(e));
-            finders.keySet().forEach(each -> each.fail(e));
+            finders.keySet().forEach(each -> each.fail(new IOException(FailureText.of(e), e)));
         }
         for (LogAdjustment each : due) {
             PartitionImage state = stateOf(each.partition());
