@@ -193,10 +193,20 @@ final class AppendStage {
 
     private void write(Partition partition, AppendGroup group) {
         try {
+            requireSpace(partition);
             group.add(partition, partition.writeStaged(nowMs));
         } catch (IOException e) {
             reportFailedWrite(partition, e);
             failAllOf(partition, ErrorCode.KAFKA_STORAGE_ERROR, writeFailure(partition, e));
+        }
+    }
+
+    private void requireSpace(Partition partition) throws IOException {
+        try {
+            directory.writeOutage().requireSpace(partition.log().stagedBytes());
+        } catch (IOException e) {
+            partition.discardStaged();
+            throw e;
         }
     }
 

@@ -20,6 +20,7 @@ import io.splashdam.log.journal.Checkpointer;
 import io.splashdam.log.journal.CleanerCheckpoint;
 import io.splashdam.log.journal.DirectoryFailure;
 import io.splashdam.log.journal.DurabilitySteps;
+import io.splashdam.log.journal.Headroom;
 import io.splashdam.log.journal.Journal;
 import io.splashdam.log.journal.JournalFiles;
 import io.splashdam.log.journal.WriteOutage;
@@ -96,7 +97,7 @@ public final class LogDirectory implements AutoCloseable {
         this.journal = new Journal(disk, config, identity.journalId(), failure);
         OpenFiles files = new OpenFiles(disk, config.maxOpenFiles());
         this.cleanerCheckpoint = new CleanerCheckpoint(disk, logs::values);
-        this.writeOutage = new WriteOutage(disk);
+        this.writeOutage = new WriteOutage(disk, config.isReplicated() ? Headroom.of(disk, config) : null);
         this.checkpointer =
                 new Checkpointer(files, journal, config, logs::values, durabilitySteps, cleanerCheckpoint, writeOutage);
         this.services = new LogServices(files, clock, random, checkpointer, config.isReplicated());

@@ -69,6 +69,14 @@ public interface Disk extends AutoCloseable {
         return root == null ? DiskSpace.UNKNOWN : DiskSpace.of(Files.getFileStore(root));
     }
 
+    /** Returns the free space, or {@link Long#MAX_VALUE} if it is not known. Unlike {@link #space}, this opens no file. */
+    default long usableBytes() {
+        Path root = root();
+        return root == null || root.toFile().getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : root.toFile().getUsableSpace();
+    }
+
     /** Returns whether forced bytes survive the end of the process. If not, no journal is written. */
     default boolean isDurable() {
         return true;

@@ -32,6 +32,7 @@ public final class WriteOutage {
     private static final long MAX_PAUSE_MS = 60_000;
 
     private final Disk disk;
+    private final @Nullable Headroom headroom;
     private volatile Runnable onBegin = () -> {};
     private volatile @Nullable String reason;
 
@@ -41,9 +42,17 @@ public final class WriteOutage {
     private long endedMs;
     private long pauseMs = MIN_PAUSE_MS;
 
-    /** Creates the state of a disk that currently accepts writes. */
-    public WriteOutage(Disk disk) {
+    /** Creates the state of a disk that currently accepts writes. A single node has no headroom. */
+    public WriteOutage(Disk disk, @Nullable Headroom headroom) {
         this.disk = disk;
+        this.headroom = headroom;
+    }
+
+    /** Throws if records of this size would use the {@link Headroom}. */
+    public void requireSpace(long bytes) throws IOException {
+        if (headroom != null) {
+            headroom.take(bytes);
+        }
     }
 
     /** Calls {@code listener} each time this state begins. */
@@ -85,6 +94,7 @@ public final class WriteOutage {
             return;
         }
         try {
+            requireSpace(TEST_BYTES);
             writeTestFile();
         } catch (IOException e) {
             testAtMs = nowMs + pauseMs;
