@@ -150,6 +150,7 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public void subscribe(MetadataListener listener) {
         MetadataListener recording = image -> {
+            node.directory().markRecovered();
             previousEpoch.markDurability(durability.isAllForced(image));
             listener.onImage(image);
         };

@@ -54,6 +54,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private final BrokerConfig config;
     private final ClusterConfig cluster;
     private final Waiting waiting;
+    private final QuorumDirectory directory;
     private final RaftNode raft;
     private final ControllerChannel requests;
     private volatile boolean isClosed;
@@ -64,7 +65,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         cluster = Objects.requireNonNull(config.cluster());
         aborted = failure.applyToEither(cancelled.thenApply(done -> "the start was cancelled"), Function.identity());
         waiting = new Waiting(aborted);
-        var directory = components.add(new QuorumDirectory(disk, config.nodeId()));
+        directory = components.add(new QuorumDirectory(disk, config.nodeId()));
         try {
             directory.load();
             var discovery = new Discovery(cluster, directory, clock, waiting);
@@ -76,7 +77,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             raft.start();
             awaitQuorum(discovery);
             if (cluster.controllerListener() == null && !directory.hasBrokerData()) {
-                checkFirstJoin(directory);
+                checkFirstJoin();
             }
         } catch (IOException | Error e) {
             close();
@@ -146,7 +147,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     }
 
     /** Later starts are not checked, because the cluster then depends on this broker's replicas. */
-    private void checkFirstJoin(QuorumDirectory directory) throws IOException {
+    private void checkFirstJoin() throws IOException {
         while (true) {
             try {
                 Compatibility.check(raft.image().get(), config.nodeId(), cluster.interBrokerListener());
@@ -174,6 +175,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         if (failure.complete(reason)) {
             log.error(EventLine.of("cluster.left").with("reason", reason).toString());
         }
+    }
+
+    QuorumDirectory directory() {
+        return directory;
     }
 
     RaftNode raft() {

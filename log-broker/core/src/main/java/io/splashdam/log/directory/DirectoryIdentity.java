@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
  * before all other files.
  */
-record DirectoryIdentity(String clusterId, int nodeId, long journalId) {
+record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated) {
     static final String FILE = "splashdam.properties";
 
     private static final int FORMAT = 1;
@@ -52,7 +52,8 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId) {
         if (clusterId == null) {
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
-        DirectoryIdentity identity = new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong());
+        DirectoryIdentity identity =
+                new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated());
         LogFiles.replace(disk, FILE, ByteBuffer.wrap(identity.text().getBytes(StandardCharsets.UTF_8)));
         disk.forceDirectory("");
         return identity;
@@ -61,7 +62,8 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId) {
     private String text() {
         return "# Identifies the owner of this data directory. Do not edit.\n"
                 + "format.version=" + FORMAT + "\ncluster.id=" + clusterId
-                + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n";
+                + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n"
+                + (isReplicated ? "replicated=true\n" : "");
     }
 
     private static DirectoryIdentity read(Disk disk, String text, LogDirectoryConfig config) throws IOException {
@@ -84,7 +86,13 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId) {
             throw new DirectoryUnusableException("data=" + disk + " belongs to cluster.id=" + clusterId
                     + ", but this is cluster.id=" + expected + ": choose another directory");
         }
-        return new DirectoryIdentity(clusterId, nodeId, number(properties, "journal.id"));
+        boolean isReplicated = Boolean.parseBoolean(properties.getProperty("replicated"));
+        if (isReplicated && !config.isReplicated()) {
+            // A single node would not know the topics, and would delete a log when a topic of that name is created.
+            throw new DirectoryUnusableException("data=" + disk + " holds replicas of cluster.id=" + clusterId
+                    + ", which a single node cannot serve: choose another directory");
+        }
+        return new DirectoryIdentity(clusterId, nodeId, number(properties, "journal.id"), isReplicated);
     }
 
     private static long number(Properties properties, String key) throws CorruptLogException {

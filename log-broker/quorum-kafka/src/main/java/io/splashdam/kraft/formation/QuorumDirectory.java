@@ -6,6 +6,7 @@ import io.splashdam.log.disk.CorruptLogException;
 import io.splashdam.log.disk.DirectoryUnusableException;
 import io.splashdam.log.disk.Disk;
 import io.splashdam.log.disk.LogFiles;
+import io.splashdam.log.journal.CheckpointFile;
 import io.splashdam.shaded.kafka.common.utils.Time;
 import io.splashdam.shaded.kafka.raft.FileQuorumStateStore;
 import io.splashdam.shaded.kafka.snapshot.FileRawSnapshotWriter;
@@ -22,16 +23,22 @@ import org.jspecify.annotations.Nullable;
  *   DIR/quorum/lock
  *              node.properties           {@link NodeIdentity}
  *              broker.properties         {@link PreviousEpoch}
+ *              recovered                 exists once the broker has a checkpoint of its logs
  *              __cluster_metadata-0/     Kafka's metadata log, its snapshots, and the last vote
  * </pre>
  *
- * <p>Owned by the thread that starts or stops the node. Any thread may read the identity.
+ * <p>Owned by the thread that starts or stops the node. Any thread may read the identity or call {@link #markRecovered}.
  */
 public final class QuorumDirectory implements AutoCloseable {
     static final String ROOT = ControlPlaneFactory.DIRECTORY;
     static final String LOCK = ROOT + "/lock";
     private static final String IDENTITY = ROOT + "/node.properties";
+    private static final String RECOVERED = ROOT + "/recovered";
+    private static final String BROKER_IDENTITY = "splashdam.properties";
     private static final String LOG = ROOT + "/__cluster_metadata-0";
+
+    /** Kafka's log maps sparse index files into memory. On a full disk, any access to them can raise an InternalError. */
+    private static final long MIN_FREE_BYTES = 1 << 20;
 
     private final Disk disk;
     private final Path root;
@@ -51,6 +58,10 @@ public final class QuorumDirectory implements AutoCloseable {
 
     /** Reads the identity, if there is one. Fails if the directory is in use or belongs to another node. */
     public void load() throws IOException {
+        if (disk.usableBytes() < MIN_FREE_BYTES) {
+            throw unusable(
+                    "is on a full disk, and the metadata of the cluster needs 1 MiB: free space, or enlarge the volume");
+        }
         if (disk.exists(IDENTITY)) {
             lock = disk.lock(LOCK);
             NodeIdentity stored = read();
@@ -62,10 +73,35 @@ public final class QuorumDirectory implements AutoCloseable {
         }
         if (!identity.isMember()) {
             requireNoOtherData();
-        } else if (!disk.exists(LOG)) {
+        } else if (!disk.exists(LOG) || (hasBrokerData() && !hasMetadata())) {
             // With its old directory id, the node would vote as if it still had the log.
-            throw unusable("has lost " + LOG + ": empty the whole directory, so that the node joins with a new disk");
+            throw lost("the metadata in " + LOG);
+        } else if (disk.exists(RECOVERED) && !disk.exists(CheckpointFile.PATH)) {
+            // With its old directory id, the broker could be elected with empty logs, and the others would follow it.
+            throw lost("the file " + CheckpointFile.PATH);
         }
+    }
+
+    /** Returns whether there is a segment, or a snapshot other than the one with the first voters. */
+    private boolean hasMetadata() throws IOException {
+        Path firstVoters = Snapshots.snapshotPath(log(), Snapshots.BOOTSTRAP_SNAPSHOT_ID);
+        return disk.list(LOG).stream()
+                .anyMatch(name -> name.endsWith(LogFiles.LOG)
+                        || (name.endsWith(Snapshots.SUFFIX) && !firstVoters.endsWith(name)));
+    }
+
+    /** Records that the broker has recovered its logs, so that later starts notice if they are gone. */
+    public void markRecovered() throws IOException {
+        if (!disk.exists(RECOVERED)) {
+            LogFiles.replace(disk, RECOVERED, ByteBuffer.allocate(0));
+            disk.forceDirectory(ROOT);
+        }
+    }
+
+    private DirectoryUnusableException lost(String part) {
+        return unusable(
+                "has lost " + part
+                        + ": put it back, or, if the other nodes are healthy, empty the whole directory, so that the node joins with a new disk");
     }
 
     private NodeIdentity read() throws IOException {
@@ -78,6 +114,9 @@ public final class QuorumDirectory implements AutoCloseable {
 
     /** A broker deletes all logs that the metadata of its cluster does not assign to it. */
     private void requireNoOtherData() throws IOException {
+        if (Fields.parse(LogFiles.read(disk, BROKER_IDENTITY)).optional("replicated") != null) {
+            throw lost(IDENTITY);
+        }
         if (hasBrokerData()) {
             throw unusable(
                     "holds the data of a single node, which cannot become part of a cluster yet: choose an empty directory, or omit --quorum and --join");
@@ -90,7 +129,7 @@ public final class QuorumDirectory implements AutoCloseable {
 
     /** Returns whether a broker has used the data directory before. */
     public boolean hasBrokerData() throws IOException {
-        return disk.exists("splashdam.properties") || !disk.list(LogFiles.LOGS).isEmpty();
+        return disk.exists(BROKER_IDENTITY) || !disk.list(LogFiles.LOGS).isEmpty();
     }
 
     private DirectoryUnusableException unusable(String reason) {
@@ -133,8 +172,7 @@ public final class QuorumDirectory implements AutoCloseable {
             throw unusable("is in use by another node: give each node a directory of its own");
         }
         if (disk.exists(LOG + "/" + FileQuorumStateStore.DEFAULT_FILE_NAME)) {
-            throw unusable(
-                    "has lost " + IDENTITY + ": empty the whole directory, so that the node joins with a new disk");
+            throw lost(IDENTITY);
         }
     }
 

@@ -3,12 +3,16 @@ package io.splashdam.kraft.formation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.log.LogDirectoryConfig;
+import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.log.disk.FileDisk;
 import io.splashdam.log.journal.CheckpointFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class QuorumDirectoryTest {
     private static final NodeIdentity MEMBER = FormationTest.member(1, "a");
+    private static final LogDirectoryConfig LOGS = new LogDirectoryConfig(1, 4 << 20);
+    private static final String SEGMENT = "quorum/__cluster_metadata-0/00000000000000000000.log";
 
     @TempDir
     Path root;
@@ -55,6 +61,29 @@ class QuorumDirectoryTest {
     void voterThatHasLostOnlyItsLogIsRefused() throws IOException {
         disk.deleteTree("quorum/__cluster_metadata-0");
         assertThatThrownBy(() -> load(1)).hasMessageContaining("empty the whole directory");
+    }
+
+    @Test
+    void brokerWhoseMetadataSegmentsWereDeletedIsRefused() throws Exception {
+        runBroker();
+        disk.delete(SEGMENT);
+        assertThatThrownBy(() -> load(1)).hasMessageContaining("has lost the metadata");
+    }
+
+    @Test
+    void brokerThatHasLostOnlyItsLogsIsRefused() throws Exception {
+        runBroker();
+        disk.deleteTree("logs");
+        disk.delete(CheckpointFile.PATH);
+        assertThatThrownBy(() -> load(1)).hasMessageContaining("has lost the file checkpoint");
+    }
+
+    @Test
+    void replicasWithoutTheirQuorumDirectoryAreNotMistakenForASingleNode() throws Exception {
+        runBroker();
+        disk.deleteTree("quorum");
+        assertThatThrownBy(() -> load(1)).hasMessageContaining("has lost quorum/node.properties");
+        assertThatThrownBy(() -> openLogs(disk, LOGS)).hasMessageContaining("holds replicas of cluster.id=a");
     }
 
     @Test
@@ -104,6 +133,20 @@ class QuorumDirectoryTest {
         epoch.forget();
         epoch.markDurability(true);
         assertThat(epoch.read()).isEqualTo(PreviousEpoch.NONE);
+    }
+
+    private void runBroker() throws Exception {
+        Files.createFile(root.resolve(SEGMENT));
+        try (var logs = openLogs(new FileDisk(root), LOGS.inCluster("a"));
+                var directory = new QuorumDirectory(disk, 1)) {
+            logs.recover(Map.of(), topicId -> true);
+            directory.markRecovered();
+        }
+        assertThat(load(1)).isEqualTo(MEMBER);
+    }
+
+    private static LogDirectory openLogs(FileDisk on, LogDirectoryConfig config) throws IOException {
+        return LogDirectory.open(on, config, InstantSource.system(), new Random(1));
     }
 
     private PreviousEpoch registered() throws IOException {
