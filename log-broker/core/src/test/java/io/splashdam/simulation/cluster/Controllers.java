@@ -20,7 +20,7 @@ public interface Controllers {
 
     /** Starts the controllers of a new cluster. */
     interface Factory {
-        /** @param committed receives the metadata after each change, in order, and before any broker learns of it */
+        /** Starts controllers that report each committed change in order, before any broker learns of it. */
         Controllers start(Timeline time, Network network, Consumer<ClusterImage> committed);
     }
 
