@@ -194,13 +194,18 @@ public final class Recovery {
             if (name.endsWith(PartitionMetadata.DELETED)) {
                 disk.deleteTree(directory);
                 strays.remove(name);
-            } else if (owner != null && isDeleted.test(owner)) {
+            } else if (owner != null && isDeleted.test(owner) && isNamedLikeALog(name)) {
                 // Renamed first, because a new log would take over the segments that a crash leaves without an owner.
                 disk.deleteTree(PartitionMetadata.renameDeleted(disk, directory, owner));
                 strays.remove(name);
             }
         }
         return strays;
+    }
+
+    /** A copy that an operator has made, such as {@code orders-0.bak}, is kept. */
+    private static boolean isNamedLikeALog(String name) {
+        return name.matches(".+-\\d+");
     }
 
     /** Returns the logs that {@link #run} has recovered. */
