@@ -224,7 +224,10 @@ final class Replication implements MetadataListener, AutoCloseable {
             storage.directory().checkpointer().truncate(finders);
         } catch (IOException | RuntimeException e) {
             // A log may be cut halfway, so it must not get a role again.
-            log.error("Could not truncate {}: {}", finders.keySet(), FailureText.of(e));
+            log.error(
+                    "Could not truncate {}: {}. Check the disk and its free space, then restart.",
+                    finders.keySet(),
+                    FailureText.of(e));
             finders.keySet().forEach(each -> each.fail(new IOException(FailureText.of(e), e)));
         }
         for (LogAdjustment each : due) {

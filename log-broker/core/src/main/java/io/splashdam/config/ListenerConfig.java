@@ -1,5 +1,9 @@
 package io.splashdam.config;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
 /**
  * Holds the configuration of one listener for Kafka clients.
  *
@@ -12,6 +16,18 @@ public record ListenerConfig(Endpoint bind, Endpoint advertised) {
     public static ListenerConfig plaintext(String host, int port) {
         Endpoint endpoint = new Endpoint(Listeners.PLAINTEXT, host, port);
         return new ListenerConfig(endpoint, endpoint);
+    }
+
+    /** Returns the host for clients. As in Kafka, a listener without one advertises the name of this machine. May block. */
+    public String advertisedHost() throws IOException {
+        try {
+            return advertised.host().isEmpty() ? InetAddress.getLocalHost().getCanonicalHostName() : advertised.host();
+        } catch (UnknownHostException e) {
+            throw new IOException(
+                    "the name of this machine cannot be resolved (" + e.getMessage()
+                            + "); set a host in advertised.listeners",
+                    e);
+        }
     }
 
     /** Returns the name of the listener, such as PLAINTEXT. It is unique within a broker. */

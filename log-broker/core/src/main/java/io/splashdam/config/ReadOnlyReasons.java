@@ -28,11 +28,11 @@ final class ReadOnlyReasons {
                 "num.recovery.threads.per.data.dir",
                 "recovery uses one thread, and is complete before clients are served");
         REASONS.put("cordoned.log.dirs", "there is one data directory");
-        String copies = "a single node does not replicate data";
-        REASONS.put("num.replica.fetchers", copies);
-        REASONS.put("leader.replication.throttled.rate", copies);
-        REASONS.put("follower.replication.throttled.rate", copies);
-        REASONS.put("replica.alter.log.dirs.io.max.bytes.per.second", copies);
+        REASONS.put("num.replica.fetchers", "a follower has one fetcher per leader, and another for internal topics");
+        String throttle = "replication cannot be throttled yet; reassign without --throttle";
+        REASONS.put("leader.replication.throttled.rate", throttle);
+        REASONS.put("follower.replication.throttled.rate", throttle);
+        REASONS.put("replica.alter.log.dirs.io.max.bytes.per.second", "there is one data directory");
         REASONS.put("max.connection.creation.rate", "it is not supported yet; limit max.connections");
         REASONS.put("max.connections.per.ip.overrides", "it is not supported yet; limit max.connections.per.ip");
         REASONS.put("transaction.partition.verification.enable", "partitions are always verified");

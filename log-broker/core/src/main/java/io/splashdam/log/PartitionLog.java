@@ -450,14 +450,6 @@ public final class PartitionLog {
     }
 
     /**
-     * Adds a leader epoch that starts at {@code epochStartOffset}, even if it has no records yet. Returns when the
-     * epoch is on the disk.
-     */
-    public void assignEpoch(int epoch, long epochStartOffset) throws IOException {
-        epochs.replace(epochs.known().assign(epoch, epochStartOffset));
-    }
-
-    /**
      * Applies the retention settings and rolls the active segment if it has expired. Deletes only records below both
      * the high watermark and the checkpoint. Returns the number of bytes that were removed.
      */

@@ -31,8 +31,11 @@ final class Purgatory {
         List<Delayed> expired =
                 waiting.stream().filter(each -> each.deadlineMs() <= nowMs).toList();
         waiting.removeIf(each -> each.deadlineMs() <= nowMs);
-        expired.forEach(each ->
-                each.callback().onNotCommitted(ErrorCode.REQUEST_TIMED_OUT, "The followers did not fetch in time."));
+        expired.forEach(each -> each.callback()
+                .onNotCommitted(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "Not all followers reached offset " + each.offset()
+                                + " in time. Check them with `splashdam cluster`, or raise request.timeout.ms."));
     }
 
     void failAll(ErrorCode error, String message) {

@@ -17,8 +17,6 @@ import io.splashdam.net.ListenerSettings;
 import io.splashdam.net.SharedLimits;
 import io.splashdam.observe.EventLine;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +40,12 @@ public final class KafkaListeners implements ListenerFactory {
         int port = listener.bind().port();
         // Set before the port is bound, because clients of a restarted broker connect immediately. With port 0 no
         // client knows the port yet.
-        var node = new AtomicReference<>(node(broker, listener.advertised(), port));
+        var node = new AtomicReference<>(node(broker, listener, port));
         ApiRouter router = new ApiRouter(context(broker, common, listener.name(), node), watch(broker));
         NetworkConfig network = broker.config().network();
         var opened = io.splashdam.net.SocketListener.start(host, port, settings(network), common.limits(), router);
         int boundPort = opened.address().getPort();
-        Node advertised = node(broker, listener.advertised(), boundPort);
+        Node advertised = node(broker, listener, boundPort);
         node.set(advertised);
 
         String shownHost = host.isEmpty() ? "0.0.0.0" : host;
@@ -107,24 +105,11 @@ public final class KafkaListeners implements ListenerFactory {
     }
 
     /** Returns this broker's node as it is advertised to clients. */
-    private static Node node(Broker broker, Endpoint advertised, int boundPort) throws IOException {
+    private static Node node(Broker broker, ListenerConfig listener, int boundPort) throws IOException {
+        Endpoint advertised = listener.advertised();
         int id = broker.image().nodeId();
         int port = advertised.port() == 0 ? boundPort : advertised.port();
-        return port == 0
-                ? Node.unreachable(id)
-                : new Node(id, advertised.host().isEmpty() ? canonicalHostName() : advertised.host(), port);
-    }
-
-    /** Returns the name of this machine, which Kafka advertises for a listener without a host. */
-    private static String canonicalHostName() throws IOException {
-        try {
-            return InetAddress.getLocalHost().getCanonicalHostName();
-        } catch (UnknownHostException e) {
-            throw new IOException(
-                    "the name of this machine cannot be resolved (" + e.getMessage()
-                            + "); set a host in advertised.listeners",
-                    e);
-        }
+        return port == 0 ? Node.unreachable(id) : new Node(id, listener.advertisedHost(), port);
     }
 
     private static RequestTimer watch(Broker broker) {

@@ -16,8 +16,6 @@ import io.splashdam.shaded.kafka.common.protocol.Errors;
 import io.splashdam.shaded.kafka.common.requests.BrokerRegistrationRequest;
 import io.splashdam.shaded.kafka.common.security.auth.SecurityProtocol;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -49,7 +47,7 @@ public final class Registration {
             request.listeners()
                     .add(new BrokerRegistrationRequestData.Listener()
                             .setName(listener.name())
-                            .setHost(address.host().isEmpty() ? canonicalHostName() : address.host())
+                            .setHost(listener.advertisedHost())
                             .setPort(address.port() == 0 ? listener.bind().port() : address.port())
                             .setSecurityProtocol(SecurityProtocol.PLAINTEXT.id));
         }
@@ -60,17 +58,6 @@ public final class Registration {
                                 .setMinSupportedVersion(range.min())
                                 .setMaxSupportedVersion(range.max())));
         return request;
-    }
-
-    private static String canonicalHostName() throws IOException {
-        try {
-            return InetAddress.getLocalHost().getCanonicalHostName();
-        } catch (UnknownHostException e) {
-            throw new IOException(
-                    "the name of this machine cannot be resolved (" + e.getMessage()
-                            + "); set a host in advertised.listeners",
-                    e);
-        }
     }
 
     /** Sends the request until it is accepted or refused. Returns the broker epoch. */
