@@ -56,8 +56,8 @@ final class CleanerThrottle implements LogCleaning.Throttle {
         return !isStopped;
     }
 
-    /** Waits briefly while the cleaning depends on the progress of the checkpoint. */
-    void awaitCheckpoint() {
+    /** Waits briefly while the cleaning depends on the progress of the checkpoint or the high watermark. */
+    void pause() {
         awaitNs(REST_NS, maxBytesPerSecond);
     }
 

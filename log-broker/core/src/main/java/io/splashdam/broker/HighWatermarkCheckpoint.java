@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the high watermark and the last stable offset of each replica, so that a restarted leader can serve committed
- * records before its followers are back. Logs are never truncated to these offsets, so an old or missing file is harmless.
+ * records before its followers are back. Logs are never truncated to these offsets, so offsets that are too low are harmless.
  *
  * <p>The file has a line "topic-id partition high-watermark last-stable-offset" for each replica. Not thread-safe.
  */
@@ -57,6 +57,7 @@ final class HighWatermarkCheckpoint {
         try {
             if (!written.contentEquals(text)) {
                 LogFiles.replace(disk, PATH, StandardCharsets.UTF_8.encode(text.toString()));
+                disk.forceDirectory("");
                 written = text.toString();
             }
         } catch (IOException e) {

@@ -40,6 +40,9 @@ final class LogCleanerThread implements AutoCloseable {
 
     private static final int VIEW_TIMEOUT_MS = 1_000;
 
+    /** A follower learns the high watermark only with its next fetch. */
+    private static final long COMMIT_TIMEOUT_NS = 2_000_000_000L;
+
     private final LogDirectory directory;
     private final Partitions partitions;
     private final Ring ring;
@@ -159,7 +162,7 @@ final class LogCleanerThread implements AutoCloseable {
     private boolean clean(Candidate candidate) {
         Partition partition = candidate.partition();
         CleaningSnapshot view = snapshotOf(partition);
-        if (view == null) {
+        if (view == null || !awaitCommit(partition, view)) {
             return false;
         }
         long startNs = System.nanoTime();
@@ -170,7 +173,7 @@ final class LogCleanerThread implements AutoCloseable {
             // Each step scans, copies or replaces segments.
             while (cleaning.step()) {
                 if (cleaning.isWaiting()) {
-                    throttle.awaitCheckpoint();
+                    throttle.pause();
                 }
             }
             directory.cleaner().finished(cleaning);
@@ -188,6 +191,18 @@ final class LogCleanerThread implements AutoCloseable {
                     (System.nanoTime() - startNs) / 1_000_000);
         }
         return cleaning.isComplete();
+    }
+
+    /** Returns false if the log is not committed up to the snapshot in time. The next round tries again. */
+    private boolean awaitCommit(Partition partition, CleaningSnapshot snapshot) {
+        long startNs = System.nanoTime();
+        while (!partition.isCommitted(snapshot)) {
+            if (partition.isClosed() || throttle.isStopped() || System.nanoTime() - startNs > COMMIT_TIMEOUT_NS) {
+                return false;
+            }
+            throttle.pause();
+        }
+        return true;
     }
 
     private void handleFailure(Partition partition, Exception e) {

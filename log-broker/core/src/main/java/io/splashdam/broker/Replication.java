@@ -237,6 +237,12 @@ final class Replication implements MetadataListener, AutoCloseable {
                 follow(each.partition(), state, each.minFetchOffset());
             }
         }
+        if (due.stream()
+                .anyMatch(
+                        each -> each.partition().endOffset() < each.partition().highWatermark())) {
+            // After a restart, the stored offsets would otherwise apply to other records.
+            checkpoint.write(partitions.all());
+        }
         fetchers.values().forEach(ReplicaFetcher::wakeUp);
     }
 

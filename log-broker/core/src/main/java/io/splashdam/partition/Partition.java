@@ -2,6 +2,7 @@ package io.splashdam.partition;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
+import io.splashdam.log.CleaningSnapshot;
 import io.splashdam.log.Durability;
 import io.splashdam.log.EpochEnd;
 import io.splashdam.log.OffsetOutOfRangeException;
@@ -139,6 +140,14 @@ public final class Partition {
     /** Returns whether the high watermark has reached everything that earlier leaders may have committed (KIP-207). */
     public boolean isHighWatermarkCurrent() {
         return highWatermark() >= epochStartOffset;
+    }
+
+    /**
+     * Returns whether a cleaning may rely on a snapshot. The cleaner keeps only the last batch of each producer. If that
+     * one were truncated later, the log would not know the producer any more, and would append its retries again.
+     */
+    public boolean isCommitted(CleaningSnapshot snapshot) {
+        return !isReplicated || highWatermark() >= snapshot.endOffset();
     }
 
     /** Returns the high watermark together with its last stable offset. */

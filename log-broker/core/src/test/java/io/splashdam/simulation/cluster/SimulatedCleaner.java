@@ -36,7 +36,7 @@ final class SimulatedCleaner {
         PartitionLog log = partition.log();
         LogCleaner cleaner = broker.directory.cleaner();
         CleanablePart part = cleaner.cleanablePart(log, partition.lastStableOffset(), clock.millis());
-        if (part.from() < part.to()) {
+        if (part.from() < part.to() && partition.isCommitted(log.cleaningSnapshot())) {
             proceed(
                     partition,
                     cleaner.begin(

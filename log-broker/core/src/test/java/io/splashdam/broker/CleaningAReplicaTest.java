@@ -1,0 +1,66 @@
+package io.splashdam.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.TopicConfig;
+import io.splashdam.log.LogDirectoryConfig;
+import io.splashdam.log.PartitionLog;
+import io.splashdam.log.TopicIdPartition;
+import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.log.disk.FileDisk;
+import io.splashdam.partition.Partition;
+import io.splashdam.partition.Partitions;
+import io.splashdam.record.BatchBuilder;
+import io.splashdam.replication.Watermarks;
+import io.splashdam.ring.InlineRing;
+import io.splashdam.ring.Ring;
+import io.splashdam.ring.RingLimits;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CleaningAReplicaTest {
+    private final InstantSource clock = InstantSource.system();
+
+    @Test
+    void aLogIsNotCleanedWhileItsEndMayStillBeTruncated(@TempDir Path path) throws IOException {
+        BrokerConfig config = BrokerConfig.defaults();
+        try (LogDirectory directory = LogDirectory.open(
+                new FileDisk(path), new LogDirectoryConfig(1, 1 << 20).inCluster("c"), clock, new Random(1))) {
+            directory.recover(Map.of(), id -> true);
+            var settings = Map.of("cleanup.policy", "compact", "internal.segment.bytes", "200");
+            PartitionLog log = directory.create(
+                    new TopicIdPartition(new UUID(1, 1), "t", 0),
+                    TopicConfig.of(config, settings).toLogConfig());
+            for (int i = 0; i < 10; i++) {
+                append(log);
+            }
+            directory.checkpointer().checkpointNow();
+            Partition follower = Partition.follower(log, 0, new Watermarks.Committed(9, 9));
+            Partitions partitions = new Partitions();
+            partitions.put(follower);
+            Ring ring = InlineRing.immediate(directory, RingLimits.of(64, 1 << 20), clock);
+            var cleaner = new LogCleanerThread(directory, partitions, ring, clock, config.cleaning());
+            assertThat(cleaner.cleanDirtiest()).isFalse();
+
+            follower.followHighWatermark(10);
+
+            assertThat(cleaner.cleanDirtiest()).isTrue();
+        }
+    }
+
+    private void append(PartitionLog log) throws IOException {
+        BatchBuilder builder = new BatchBuilder();
+        builder.begin(ByteBuffer.allocate(128));
+        builder.append(1, new byte[1], new byte[1]);
+        log.stage(builder.build(), 0, clock.millis());
+        log.writeStaged(clock.millis());
+    }
+}
