@@ -1,5 +1,6 @@
 package io.splashdam.simulation.cluster;
 
+import java.io.IOException;
 import io.splashdam.partition.Partition;
 import io.splashdam.record.BatchView;
 import java.util.List;
@@ -29,7 +30,7 @@ interface Invariant {
 
     /** Returns how the rule is violated, or null. */
     @Nullable
-    String findViolation(Observation seen);
+    String findViolation(Observation seen) throws IOException;
 
     /** Returns whether the rule also holds after an election that may lose committed records. */
     default boolean holdsAfterLoss() {

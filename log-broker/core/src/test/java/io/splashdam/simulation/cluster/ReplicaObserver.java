@@ -79,7 +79,7 @@ final class ReplicaObserver {
         return new Invariant.Observation(brokerId, broker.epoch, isRegistered, now.replica(), partition, from, batches);
     }
 
-    private void check(Invariant.Observation seen) {
+    private void check(Invariant.Observation seen) throws IOException {
         for (Invariant invariant : INVARIANTS) {
             String violation =
                     seen.history().isProtected() || invariant.holdsAfterLoss() ? invariant.findViolation(seen) : null;

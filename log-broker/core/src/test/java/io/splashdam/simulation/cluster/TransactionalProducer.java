@@ -51,7 +51,7 @@ final class TransactionalProducer implements Client {
 
     private void begin(ProducerIdResponse producer) {
         isDone = isStopped;
-        if (!isDone) {
+if (!isDone && checker.isReissued(producer)) { initialize(); } else if (!isDone) {
             sequences.clear();
             Transaction transaction =
                     checker.begin(new TransactionalWriter(id, producer.producerId(), producer.epoch(), true));

@@ -1,5 +1,7 @@
 package io.splashdam.simulation.cluster;
 
+import io.splashdam.coordinator.transaction.ProducerIdResponse;
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
@@ -33,7 +35,23 @@ final class TransactionsAreAtomic {
         this.cluster = cluster;
     }
 
-    Transaction begin(TransactionalWriter writer) {
+    /**
+ * Returns whether an epoch has been used before. Only a coordinator that has lost committed records may issue one
+ * again. No partition can tell the batches of such a producer from retries, so it is not used.
+ */
+boolean isReissued(ProducerIdResponse producer) {
+for (Transaction each : transactions) {
+ if (each.writer.producerId() == producer.producerId() && each.writer.epoch() >= producer.epoch()) {
+  TopicPartition shard = Workload.shardOf(ClusterImage.TRANSACTIONS_TOPIC, each.writer.transactionalId());
+  if (cluster.history.of(shard).isProtected()) { throw new AssertionError("TransactionsAreAtomic: " + producer + " was issued after " + each.writer); }
+  cluster.time.count("epoch reissued", producer);
+  return true;
+ }
+}
+return false;
+}
+
+Transaction begin(TransactionalWriter writer) {
         Transaction transaction = new Transaction(transactions.size(), writer);
         transactions.add(transaction);
         return transaction;
