@@ -26,6 +26,8 @@ class ClusterSimulationTest {
                 "cleaning",
                 "replica moved",
                 "crash within a step",
+                "producer replaced",
+                "stable offset checked",
                 "transaction checked")) {
             assertThat(events.get(each)).as(each).isGreaterThan(SEEDS / 2);
         }

@@ -46,6 +46,13 @@ final class CommittedLog {
                         .add(each.offset()));
     }
 
+    /** Returns the batches that the producer's next marker ends. */
+    List<BatchView> openBatchesOf(long producerId) {
+        return openBatchesByProducer.getOrDefault(producerId, List.of()).stream()
+                .map(batches::get)
+                .toList();
+    }
+
     void onAcknowledged(long baseOffset, BatchView batch) {
         uncheckedAcknowledgements.add(new Acknowledgement(baseOffset, batch.crc()));
         acknowledgedEnd = Math.max(acknowledgedEnd, baseOffset + batch.count());

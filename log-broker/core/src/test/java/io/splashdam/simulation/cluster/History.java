@@ -7,17 +7,21 @@ import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.log.TopicIdPartition;
 import io.splashdam.partition.Partition;
+import io.splashdam.record.BatchView;
 import io.splashdam.replication.IsrChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Holds the committed metadata and the history of each partition. Checkers compare the brokers with it. */
 final class History {
     private final Timeline time;
     private final Map<TopicIdPartition, PartitionHistory> partitions = new LinkedHashMap<>();
     private ClusterImage image = ClusterImage.empty(Controllers.CLUSTER_ID, Controllers.FIRST_HOST);
+
+    private BiConsumer<PartitionHistory, BatchView> batchListener = (partition, batch) -> {};
 
     History(Timeline time) {
         this.time = time;
@@ -36,6 +40,16 @@ final class History {
                 }
             }
         }
+    }
+
+    void onCommitted(PartitionHistory partition, BatchView batch) {
+        batchListener.accept(partition, batch);
+        partition.committed.add(batch);
+    }
+
+    /** Sets the listener that gets each batch before it is added to the committed log. */
+    void setBatchListener(BiConsumer<PartitionHistory, BatchView> listener) {
+        batchListener = listener;
     }
 
     private void onChanged(PartitionHistory partition, PartitionImage state) {

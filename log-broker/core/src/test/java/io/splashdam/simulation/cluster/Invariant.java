@@ -1,8 +1,8 @@
 package io.splashdam.simulation.cluster;
 
-import java.io.IOException;
 import io.splashdam.partition.Partition;
 import io.splashdam.record.BatchView;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,8 @@ interface Invariant {
      *
      * @param isRegistered whether the committed metadata has the registration of this process
      * @param from the batches below this offset have been checked before
-     * @param batches the replica's batches from there to its high watermark
+     * @param stableFrom the batches below this offset have been checked while they were below the last stable offset
+     * @param batches the replica's batches from {@code from} to its high watermark
      */
     record Observation(
             int broker,
@@ -22,6 +23,7 @@ interface Invariant {
             Partition replica,
             PartitionHistory history,
             long from,
+            long stableFrom,
             List<BatchView> batches) {
         CommittedLog committed() {
             return history.committed;

@@ -1,8 +1,8 @@
 package io.splashdam.simulation.cluster;
 
+import io.splashdam.partition.Partition;
 import io.splashdam.record.BatchView;
 import java.io.IOException;
-import io.splashdam.partition.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,21 +16,26 @@ final class LastStableOffsetIsCorrect implements Invariant {
         long highWatermark = replica.highWatermark();
         long least = highWatermark == replica.flushedEnd() ? seen.committed().firstUnstableOffset(0, highWatermark) : 0;
         long stable = replica.lastStableOffset();
-long most = seen.committed().firstUnstableOffset(replica.startOffset(), highWatermark);
-if (stable > most && replica.log().config().compact()) { most = firstRemainingUnstableOffset(replica, seen.committed(), most); }
-return stable >= least && stable <= most
+        long most = seen.committed().firstUnstableOffset(replica.startOffset(), highWatermark);
+        if (stable > most && replica.log().config().compact()) {
+            most = firstRemainingUnstableOffset(replica, seen.committed(), most);
+        }
+        return stable >= least && stable <= most
                 ? null
                 : "has the last stable offset " + stable + ", which is not from " + least + " to " + most;
     }
 
-/**
- * A replica that has copied a compacted log cannot know of the batches that were removed from it, and no consumer can
- * read them there. {@link OffsetsHaveNoHoles} checks that their removal was allowed.
- */
-private static long firstRemainingUnstableOffset(Partition replica, CommittedLog committed, long from) throws IOException {
-long end = replica.highWatermark();
-long undecided = Math.min(end, committed.firstUnstableOffset(from, committed.end()));
-return Batches.read(replica.log(), from, end).stream().mapToLong(BatchView::baseOffset)
-.filter(offset -> committed.firstUnstableOffset(offset, end) == offset).reduce(undecided, Math::min);
-}
+    /**
+     * A replica that has copied a compacted log cannot know of the batches that were removed from it, and no consumer can
+     * read them there. {@link OffsetsHaveNoHoles} checks that their removal was allowed.
+     */
+    private static long firstRemainingUnstableOffset(Partition replica, CommittedLog committed, long from)
+            throws IOException {
+        long end = replica.highWatermark();
+        long undecided = Math.min(end, committed.firstUnstableOffset(from, committed.end()));
+        return Batches.read(replica.log(), from, end).stream()
+                .mapToLong(BatchView::baseOffset)
+                .filter(offset -> committed.firstUnstableOffset(offset, end) == offset)
+                .reduce(undecided, Math::min);
+    }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the invariants for the replicas of one broker process. It reads a log again only after it has been rewritten. */
 final class ReplicaObserver {
@@ -17,6 +18,7 @@ final class ReplicaObserver {
             new NoAcknowledgedRecordLost(),
             new OffsetsHaveNoHoles(),
             new LastStableOffsetIsCorrect(),
+            new ConsumersSeeCommittedTransactions(),
             new SequencesContinue());
 
     private final History history;
@@ -58,25 +60,29 @@ final class ReplicaObserver {
                     replica, before == null ? history.of(replica.log().id()) : before.partition());
             if (!now.equals(before)) {
                 checked.put(replica.log(), now);
-                long from = before == null || before.rewrites() != now.rewrites() ? 0 : before.highWatermark();
-                check(observe(broker, now, Math.max(from, now.start())));
+                check(observe(broker, before, now));
             }
         }
     }
 
-    private Invariant.Observation observe(SimulatedBroker broker, Checked now, long from) throws IOException {
+    private Invariant.Observation observe(SimulatedBroker broker, @Nullable Checked before, Checked now)
+            throws IOException {
+        boolean isRewritten = before == null || before.rewrites() != now.rewrites();
+        long from = Math.max(isRewritten ? 0 : before.highWatermark(), now.start());
+        long stableFrom = Math.max(isRewritten ? 0 : before.stable(), now.start());
         PartitionHistory partition = now.partition();
         List<BatchView> batches = Batches.read(now.replica().log(), from, now.highWatermark());
         for (BatchView batch : batches) {
             if (batch.baseOffset() == partition.committed.end()) {
-                partition.committed.add(batch);
+                history.onCommitted(partition, batch);
             }
         }
         if (now.highWatermark() >= partition.committed.promisedEnd()) {
             partition.damaged.remove(brokerId);
         }
         boolean isRegistered = history.image().broker(brokerId).epoch() == broker.epoch;
-        return new Invariant.Observation(brokerId, broker.epoch, isRegistered, now.replica(), partition, from, batches);
+        return new Invariant.Observation(
+                brokerId, broker.epoch, isRegistered, now.replica(), partition, from, stableFrom, batches);
     }
 
     private void check(Invariant.Observation seen) throws IOException {

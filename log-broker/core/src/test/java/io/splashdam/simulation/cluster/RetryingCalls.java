@@ -18,7 +18,8 @@ final class RetryingCalls {
             ErrorCode.NOT_COORDINATOR,
             ErrorCode.COORDINATOR_NOT_AVAILABLE,
             ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-            ErrorCode.CONCURRENT_TRANSACTIONS);
+            ErrorCode.CONCURRENT_TRANSACTIONS,
+            ErrorCode.UNSTABLE_OFFSET_COMMIT);
 
     private final Cluster cluster;
     private final Runnable onFatalError;

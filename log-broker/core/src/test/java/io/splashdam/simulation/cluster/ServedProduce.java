@@ -64,15 +64,15 @@ final class ServedProduce implements AppendCallback {
                     .verify(
                             writer,
                             Map.of(partition, produce.batch.baseSequence()),
-                            result -> produce.onVerified(result, broker.ring));
+                            result -> produce.onVerified(result, writer, broker.ring));
         }
         return produce.response;
     }
 
-    private void onVerified(Verification result, Ring ring) {
+    private void onVerified(Verification result, TransactionalWriter writer, Ring ring) {
         if (result.errorOf(partition).isNone()) {
             verification = result;
-            rule = AppendRule.VERIFIED_V2;
+            rule = writer.isVersion2() ? AppendRule.VERIFIED_V2 : AppendRule.VERIFIED;
             append(ring);
         } else {
             response.complete(result.errorOf(partition));

@@ -4,6 +4,7 @@ import io.splashdam.broker.Peers;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.coordinator.transaction.AddPartitionsRequest;
+import io.splashdam.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.follower.LeaderConnection;
 import io.splashdam.follower.LeaderConnection.Diverged;
 import io.splashdam.follower.LeaderConnection.OutOfRange;
@@ -74,10 +75,13 @@ final class SimulatedPeers implements Peers {
 
     private static CompletionStage<Map<TopicPartition, ErrorCode>> add(
             SimulatedBroker broker, AddPartitionsRequest request) {
-        return broker.coordinators
-                .transactions()
-                .add(request)
-                .thenApply(response -> byPartition(request.partitions(), response::of));
+        CompletableFuture<AddPartitionsResponse> result = new CompletableFuture<>();
+        if (request.isVersion2()) {
+            broker.coordinators.transactions().add(request, result::complete);
+        } else {
+            broker.coordinators.transactions().verify(request, result::complete);
+        }
+        return result.thenApply(response -> byPartition(request.partitions(), response::of));
     }
 
     private static Map<TopicPartition, ErrorCode> byPartition(

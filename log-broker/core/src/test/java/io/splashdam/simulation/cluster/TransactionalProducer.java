@@ -1,21 +1,39 @@
 package io.splashdam.simulation.cluster;
 
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.coordinator.group.offset.CommitRequest;
+import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
+import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.coordinator.routing.TransactionalWriter;
+import io.splashdam.coordinator.transaction.AddPartitionsRequest;
+import io.splashdam.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.coordinator.transaction.EndTransactionRequest;
 import io.splashdam.coordinator.transaction.InitProducerRequest;
 import io.splashdam.coordinator.transaction.ProducerIdResponse;
 import io.splashdam.partition.AppendRule;
+import io.splashdam.partition.Partition;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.simulation.cluster.TransactionsAreAtomic.Transaction;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Runs transactions of version 2 (KIP-890). Each writes to random partitions and commits its number as an offset. */
+/**
+ * Runs transactions like a stream processor. Each writes to random partitions and commits its number as an offset. Some
+ * are aborted, time out, or are taken over by a new instance while a request of the old one is on its way.
+ *
+ * <p>With transaction version 1, each transaction gets a new instance. Otherwise the protocol cannot tell a delayed
+ * request from one of the next transaction (KIP-890).
+ */
 final class TransactionalProducer implements Client {
     private static final int TIMEOUT_MS = 3_000;
 
@@ -25,6 +43,7 @@ final class TransactionalProducer implements Client {
     private final List<TopicPartition> partitions;
     private final TransactionsAreAtomic checker;
     private final Map<TopicPartition, Integer> sequences = new HashMap<>();
+    private final boolean isVersion2;
     private boolean isStopped;
     private boolean isDone;
 
@@ -35,27 +54,93 @@ final class TransactionalProducer implements Client {
         this.id = id;
         this.partitions = partitions;
         this.checker = checker;
+        this.isVersion2 = !cluster.time.oneIn(3);
         initialize();
     }
 
     /** Starts again like a new instance, which aborts the open transaction. */
     private void initialize() {
         calls.send(
-                Workload.shardOf(ClusterImage.TRANSACTIONS_TOPIC, id),
+                transactionShard(),
                 broker -> broker.coordinators
                         .transactions()
                         .initProducer(new InitProducerRequest(id, TIMEOUT_MS, -1, (short) -1)),
                 ProducerIdResponse::error,
-                this::begin);
+                this::fetchOffset);
+    }
+
+    private void fetchOffset(ProducerIdResponse producer) {
+        calls.send(
+                offsetsShard(),
+                this::fetchStableOffset,
+                response -> response.offsets().isEmpty()
+                        ? response.error()
+                        : response.offsets().get(0).error(),
+                response -> {
+                    checker.onStableOffset(id, OffsetCommitter.offsetOf(response));
+                    begin(producer);
+                });
+    }
+
+    /** A former coordinator is not asked. It returns old offsets, as in Kafka, but a consumer could not join its group. */
+    private CompletionStage<FetchOffsetsResponse> fetchStableOffset(SimulatedBroker broker) {
+        Partition shard = broker.leader(offsetsShard());
+        if (shard == null
+                || shard.leaderEpoch()
+                        != cluster.history.of(offsetsShard()).state().leaderEpoch()) {
+            return CompletableFuture.completedFuture(FetchOffsetsResponse.failed(ErrorCode.NOT_COORDINATOR));
+        }
+        var input = new FetchOffsetsRequest.OffsetKey(
+                Workload.EVENTS, broker.image().topic(Workload.EVENTS).id(), 0);
+        return broker.coordinators.groups().fetchOffsets(new FetchOffsetsRequest(id, null, -1, List.of(input), true));
     }
 
     private void begin(ProducerIdResponse producer) {
         isDone = isStopped;
-if (!isDone && checker.isReissued(producer)) { initialize(); } else if (!isDone) {
+        if (!isDone && checker.isReissued(producer)) {
+            initialize();
+        } else if (!isDone) {
             sequences.clear();
             Transaction transaction =
-                    checker.begin(new TransactionalWriter(id, producer.producerId(), producer.epoch(), true));
-            cluster.clients.after(cluster.time.between(0, 200), () -> write(transaction));
+                    checker.begin(new TransactionalWriter(id, producer.producerId(), producer.epoch(), isVersion2));
+            cluster.clients.after(cluster.time.between(0, 200), () -> addPartitions(transaction));
+        }
+    }
+
+    private void addPartitions(Transaction transaction) {
+        if (isVersion2) {
+            write(transaction);
+            return;
+        }
+        Set<TopicPartition> all = new TreeSet<>(partitions);
+        all.add(offsetsShard());
+        var request =
+                new AddPartitionsRequest(id, transaction.writer.producerId(), transaction.writer.epoch(), all, false);
+        // A copy that arrives after the first write is dropped, because it could begin a second transaction in this
+        // epoch.
+        calls.send(
+                transactionShard(),
+                broker -> transaction.writes.isEmpty()
+                        ? broker.coordinators.transactions().add(request)
+                        : new CompletableFuture<>(),
+                AddPartitionsResponse::error,
+                done -> write(transaction));
+    }
+
+    /** Sends a request. Sometimes a new instance starts meanwhile, and the old one only retries this request. */
+    private <R> void send(
+            TopicPartition to,
+            Function<SimulatedBroker, CompletionStage<R>> request,
+            Function<R, ErrorCode> errorOf,
+            Consumer<R> then) {
+        if (cluster.time.oneIn(15)) {
+            cluster.time.count("producer replaced", id);
+            cluster.clients.after(
+                    cluster.time.between(0, 60),
+                    () -> new RetryingCalls(cluster, () -> {}).send(to, request, errorOf, response -> {}));
+            cluster.clients.after(cluster.time.between(0, 60), this::initialize);
+        } else {
+            calls.send(to, request, errorOf, then);
         }
     }
 
@@ -70,7 +155,7 @@ if (!isDone && checker.isReissued(producer)) { initialize(); } else if (!isDone)
         sequences.merge(to, Batches.header(batch).count(), Integer::sum);
         var request = new ServedProduce.Request(to, batch, AppendRule.ACKS_ALL, writer);
         transaction.writes.add(request);
-        calls.send(to, broker -> ServedProduce.serve(broker, cluster.history, request), error -> error, done -> {
+        send(to, broker -> ServedProduce.serve(broker, cluster.history, request), error -> error, done -> {
             if (cluster.time.oneIn(2)) {
                 write(transaction);
             } else {
@@ -81,8 +166,8 @@ if (!isDone && checker.isReissued(producer)) { initialize(); } else if (!isDone)
 
     private void commitOffset(Transaction transaction) {
         CommitRequest request = OffsetCommitter.request(cluster, id, transaction.number);
-        calls.send(
-                Workload.shardOf(ClusterImage.OFFSETS_TOPIC, id),
+        send(
+                offsetsShard(),
                 broker -> broker.coordinators.verifier().commitOffsets(transaction.writer, request),
                 response -> response.errors().get(0),
                 done -> end(transaction));
@@ -91,17 +176,31 @@ if (!isDone && checker.isReissued(producer)) { initialize(); } else if (!isDone)
     private void end(Transaction transaction) {
         transaction.isCommitRequested = !cluster.time.oneIn(3);
         TransactionalWriter writer = transaction.writer;
-        var request =
-                new EndTransactionRequest(id, writer.producerId(), writer.epoch(), transaction.isCommitRequested, true);
-        calls.send(
-                Workload.shardOf(ClusterImage.TRANSACTIONS_TOPIC, id),
+        var request = new EndTransactionRequest(
+                id, writer.producerId(), writer.epoch(), transaction.isCommitRequested, isVersion2);
+        send(
+                transactionShard(),
                 broker -> broker.coordinators.transactions().endTransaction(request),
                 ProducerIdResponse::error,
                 next -> {
-                    transaction.isCommitAcknowledged = request.isCommit();
+                    checker.onOutcome(transaction, request.isCommit(), "the response to EndTxn");
                     cluster.time.count("transaction ended", request);
-                    begin(next);
+                    if (!isVersion2) {
+                        initialize();
+                    } else if (cluster.time.oneIn(2)) {
+                        fetchOffset(next);
+                    } else {
+                        begin(next);
+                    }
                 });
+    }
+
+    private TopicPartition transactionShard() {
+        return Workload.shardOf(ClusterImage.TRANSACTIONS_TOPIC, id);
+    }
+
+    private TopicPartition offsetsShard() {
+        return Workload.shardOf(ClusterImage.OFFSETS_TOPIC, id);
     }
 
     @Override

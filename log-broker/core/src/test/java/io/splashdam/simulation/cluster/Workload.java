@@ -51,7 +51,7 @@ final class Workload {
                         .allMatch(each -> each.broker().image().topics().size() == TOPICS.size()));
         WRITTEN.forEach(each -> clients.add(new IdempotentProducer(cluster, each)));
         clients.add(new OffsetCommitter(cluster, "group"));
-        for (int i = time.between(0, 2); i > 0; i--) {
+        for (int i = time.between(0, 3); i > 0; i--) {
             clients.add(new TransactionalProducer(cluster, "application-" + i, PERMANENT, transactions));
         }
         repeat(time.between(40, 200), this::produceOnce);
@@ -72,12 +72,12 @@ final class Workload {
     }
 
     private static int partitionCount(String topic) {
-        return topic.equals(EVENTS) ? 2 : 1;
+        return topic.equals(EVENTS) || topic.equals(ClusterImage.TRANSACTIONS_TOPIC) ? 2 : 1;
     }
 
     /** Returns the partition of an internal topic whose leader is the coordinator for a key. */
     static TopicPartition shardOf(String topic, String key) {
-        return new TopicPartition(topic, (key.hashCode() & Integer.MAX_VALUE) % partitionCount(topic));
+        return new TopicPartition(topic, Math.abs(key.hashCode()) % partitionCount(topic));
     }
 
     private void createMissingTopics() {
