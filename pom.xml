@@ -111,7 +111,9 @@
     <central.plugin.version>0.12.0</central.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args}</test.jvm.args>
+    <!-- Short tests end before the second compiler pays off. The profile soak uses it. -->
+    <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
     <!-- JVMs that run test classes of a module at the same time. -->
     <test.forks>1</test.forks>
     <maven.test.skip>false</maven.test.skip>
@@ -425,7 +427,7 @@
     </profile>
     <profile>
       <id>soak</id>
-      <properties><excluded.groups/><included.groups>soak</included.groups></properties>
+      <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/></properties>
     </profile>
   </profiles>
 </project>
