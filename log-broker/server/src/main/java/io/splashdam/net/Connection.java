@@ -2,6 +2,8 @@ package io.splashdam.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 // Futures are ignored, because Netty reports failures to the pipeline.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Connection {
+    /** The principal of a client that has not authenticated. */
+    public static final String ANONYMOUS = "User:ANONYMOUS";
+
     private final Channel channel;
     private final SocketListener socketListener;
     private final ListenerSettings settings;
@@ -30,6 +35,8 @@ public final class Connection {
     private final Runnable writeTask = this::writeScheduled;
     private final Runnable advanceTask = this::advance;
     private final String peer;
+    private final InetAddress address;
+    private volatile String principal = ANONYMOUS;
 
     /** Bytes of requests that have no response yet. */
     private long heldBytes;
@@ -64,6 +71,7 @@ public final class Connection {
         this.budget = socketListener.budget();
         this.assembler = assembler;
         this.peer = String.valueOf(channel.remoteAddress());
+        this.address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
         this.activeTick = socketListener.tick();
     }
 
@@ -120,6 +128,16 @@ public final class Connection {
     /** Returns the client's address and port. */
     public String peer() {
         return peer;
+    }
+
+    /** Returns the client's IP address. */
+    public InetAddress address() {
+        return address;
+    }
+
+    /** Returns the client's identity, such as {@code User:alice}. It does not change after the login. Thread-safe. */
+    public String principal() {
+        return principal;
     }
 
     /** Returns the object that the layer above has attached to this connection, or null. */
