@@ -40,7 +40,7 @@ class ArchitectureTest {
             Set.of("coordinator.group.offset"),
             Set.of("coordinator.group.consumer"),
             Set.of("coordinator.group.classic"),
-            Set.of("coordinator", "coordinator.assignor", "quorum", "follower"),
+            Set.of("coordinator", "coordinator.assignor", "quorum", "follower", "access", "quota"),
             Set.of("ring"),
             Set.of("partition", "config"),
             Set.of("log.directory", "replication"),
@@ -48,7 +48,16 @@ class ArchitectureTest {
             Set.of("log.journal"),
             Set.of("log"),
             Set.of("log.segment"),
-            Set.of("log.disk", "compaction", "producer", "record", "observe", "cluster", "backup", "failure"));
+            Set.of(
+                    "log.disk",
+                    "compaction",
+                    "producer",
+                    "record",
+                    "observe",
+                    "cluster",
+                    "cluster.security",
+                    "backup",
+                    "failure"));
 
     /** Packages without I/O, threads, clocks and random numbers. */
     private static final String[] PURE = {

@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.access.AuditLog;
 import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
@@ -31,13 +32,16 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,6 +71,8 @@ public final class Broker implements AutoCloseable {
     private final Deque<AutoCloseable> toClose;
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
+    private final AuditLog audit;
+    private final List<Consumer<ClusterImage>> imageListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
     private volatile boolean closed;
 
@@ -94,6 +100,7 @@ public final class Broker implements AutoCloseable {
         this.config = new DynamicBrokerConfig(config);
         this.clock = clock;
         this.toClose = toClose;
+        audit = new AuditLog(clock);
         monitoring = BrokerMonitoring.open(config, clock, partitions, this::image, toClose);
         descriptors = disk.root() == null
                 ? FileDescriptors.of(FileDescriptors.UNLIMITED, 0, maxConnections(config))
@@ -260,6 +267,7 @@ public final class Broker implements AutoCloseable {
     private void publish(ClusterImage changed) {
         image = changed;
         coordinators.onMetadataChanged();
+        imageListeners.forEach(listener -> listener.accept(changed));
     }
 
     /** Returns the current settings of this broker. */
@@ -282,6 +290,16 @@ public final class Broker implements AutoCloseable {
      */
     public ClusterImage image() {
         return image;
+    }
+
+    /** Adds a listener that is called after each new image has been published. It must neither block nor throw. */
+    public void addImageListener(Consumer<ClusterImage> listener) {
+        imageListeners.add(listener);
+    }
+
+    /** Returns the log of refusals and administrative changes. */
+    public AuditLog audit() {
+        return audit;
     }
 
     /** Returns the partitions that this broker hosts. */

@@ -1,5 +1,6 @@
 package io.splashdam.cluster;
 
+import io.splashdam.cluster.security.SecurityImage;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,6 +35,7 @@ public final class ClusterImage {
     private final Map<String, Map<String, String>> brokerConfigs;
     private final Map<String, Map<String, String>> groupConfigs;
     private final Features features;
+    private final SecurityImage security;
     private final @Nullable Membership membership;
 
     private ClusterImage(
@@ -46,6 +48,7 @@ public final class ClusterImage {
             Map<String, Map<String, String>> brokerConfigs,
             Map<String, Map<String, String>> groupConfigs,
             Features features,
+            SecurityImage security,
             @Nullable Membership membership) {
         this.membership = membership;
         this.clusterId = clusterId;
@@ -57,12 +60,23 @@ public final class ClusterImage {
         this.brokerConfigs = brokerConfigs;
         this.groupConfigs = groupConfigs;
         this.features = features;
+        this.security = security;
     }
 
     /** Returns the image of a new cluster without topics and settings. */
     public static ClusterImage empty(String clusterId, int nodeId) {
         return new ClusterImage(
-                clusterId, nodeId, 0, Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), Features.DEFAULTS, null);
+                clusterId,
+                nodeId,
+                0,
+                Map.of(),
+                Map.of(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Features.DEFAULTS,
+                SecurityImage.EMPTY,
+                null);
     }
 
     /**
@@ -94,6 +108,7 @@ public final class ClusterImage {
                 brokerConfigs,
                 groupConfigs,
                 features,
+                SecurityImage.EMPTY,
                 membership);
     }
 
@@ -166,7 +181,17 @@ public final class ClusterImage {
     /** Returns a copy with another number of starts. */
     public ClusterImage withStartCount(int number) {
         return new ClusterImage(
-                clusterId, nodeId, number, byName, byId, deleted, brokerConfigs, groupConfigs, features, membership);
+                clusterId,
+                nodeId,
+                number,
+                byName,
+                byId,
+                deleted,
+                brokerConfigs,
+                groupConfigs,
+                features,
+                security,
+                membership);
     }
 
     /** Returns a copy in which the topic is added or replaced. */
@@ -185,6 +210,7 @@ public final class ClusterImage {
                 brokerConfigs,
                 groupConfigs,
                 features,
+                security,
                 membership);
     }
 
@@ -215,6 +241,7 @@ public final class ClusterImage {
                         brokerConfigs,
                         groupConfigs,
                         features,
+                        security,
                         membership)
                 .withDeletedTopic(id);
     }
@@ -233,6 +260,7 @@ public final class ClusterImage {
                 brokerConfigs,
                 groupConfigs,
                 features,
+                security,
                 membership);
     }
 
@@ -262,6 +290,7 @@ public final class ClusterImage {
                 with(brokerConfigs, broker, configs),
                 groupConfigs,
                 features,
+                security,
                 membership);
     }
 
@@ -287,6 +316,7 @@ public final class ClusterImage {
                 brokerConfigs,
                 with(groupConfigs, group, configs),
                 features,
+                security,
                 membership);
     }
 
@@ -316,7 +346,38 @@ public final class ClusterImage {
     public ClusterImage withFeature(String name, int level, int change) {
         Features changed = features.with(name, level, change);
         return new ClusterImage(
-                clusterId, nodeId, startCount, byName, byId, deleted, brokerConfigs, groupConfigs, changed, membership);
+                clusterId,
+                nodeId,
+                startCount,
+                byName,
+                byId,
+                deleted,
+                brokerConfigs,
+                groupConfigs,
+                changed,
+                security,
+                membership);
+    }
+
+    /** Returns the users, ACLs and quotas. */
+    public SecurityImage security() {
+        return security;
+    }
+
+    /** Returns a copy with other users, ACLs and quotas. */
+    public ClusterImage withSecurity(SecurityImage changed) {
+        return new ClusterImage(
+                clusterId,
+                nodeId,
+                startCount,
+                byName,
+                byId,
+                deleted,
+                brokerConfigs,
+                groupConfigs,
+                features,
+                changed,
+                membership);
     }
 
     private static Map<String, Map<String, String>> with(

@@ -70,6 +70,9 @@ public interface Controller {
     CompletableFuture<Outcome> addPartitions(
             String name, int total, @Nullable List<List<Integer>> assignments, boolean validateOnly);
 
+    /** Returns the operations on users, ACLs and quotas. */
+    SecurityChanges security();
+
     /** Returns a new producer id, which is never returned again. */
     CompletableFuture<Long> nextProducerId();
 }

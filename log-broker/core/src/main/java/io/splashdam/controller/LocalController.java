@@ -3,6 +3,7 @@ package io.splashdam.controller;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.controller.MetadataCommand.ProducerIdsReserved;
 import io.splashdam.controller.MetadataShard.MetadataDecision;
 import io.splashdam.quorum.MetadataQuorum;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -137,6 +139,15 @@ public final class LocalController implements Controller {
                 validateOnly,
                 () -> shard.addPartitions(name, total, assignments),
                 () -> shard.image().topic(name));
+    }
+
+    @Override
+    public SecurityChanges security() {
+        return new LocalSecurityChanges(this);
+    }
+
+    CompletableFuture<Outcome> changeSecurity(boolean validateOnly, Function<SecurityImage, MetadataDecision> decide) {
+        return change(validateOnly, () -> decide.apply(shard.image().security()), () -> null);
     }
 
     @Override

@@ -13,7 +13,19 @@ import java.util.UUID;
  *   command = kind (1) · version of the kind (1) · fields; strings and maps with 4-byte counts, UTF-8
  * </pre>
  */
-sealed interface MetadataCommand {
+sealed interface MetadataCommand
+        permits MetadataCommand.NodeStarted,
+                MetadataCommand.TopicCreated,
+                MetadataCommand.TopicDeleted,
+                MetadataCommand.TopicConfigured,
+                MetadataCommand.PartitionsAdded,
+                MetadataCommand.ProducerIdsReserved,
+                MetadataCommand.TopicTombstone,
+                MetadataCommand.CommandsCounted,
+                MetadataCommand.BrokerConfigured,
+                MetadataCommand.GroupConfigured,
+                MetadataCommand.FeatureSet,
+                SecurityCommand {
     byte VERSION = 0;
 
     byte kind();
@@ -210,6 +222,12 @@ sealed interface MetadataCommand {
                 return new GroupConfigured(string(in), map(in));
             case 11:
                 return new FeatureSet(string(in), in.getInt(), in.getInt());
+            case SecurityCommand.UserSet.KIND:
+                return SecurityCommand.UserSet.read(in);
+            case SecurityCommand.AclsChanged.KIND:
+                return SecurityCommand.AclsChanged.read(in);
+            case SecurityCommand.QuotasSet.KIND:
+                return SecurityCommand.QuotasSet.read(in);
             default:
                 throw unreadable(kind, version);
         }
@@ -224,13 +242,17 @@ sealed interface MetadataCommand {
         return new UUID(in.getLong(), in.getLong());
     }
 
-    private static String string(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
-        in.get(bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
+    static String string(ByteBuffer in) {
+        return new String(bytes(in), StandardCharsets.UTF_8);
     }
 
-    private static Map<String, String> map(ByteBuffer in) {
+    static byte[] bytes(ByteBuffer in) {
+        byte[] bytes = new byte[in.getInt()];
+        in.get(bytes);
+        return bytes;
+    }
+
+    static Map<String, String> map(ByteBuffer in) {
         int count = in.getInt();
         Map<String, String> map = new HashMap<>();
         for (int i = 0; i < count; i++) {
@@ -271,7 +293,10 @@ sealed interface MetadataCommand {
         }
 
         Writer string(String value) {
-            byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+            return bytes(value.getBytes(StandardCharsets.UTF_8));
+        }
+
+        Writer bytes(byte[] bytes) {
             int32(bytes.length);
             ensureCapacity(bytes.length).put(bytes);
             return this;

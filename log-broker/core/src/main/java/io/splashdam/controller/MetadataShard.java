@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the controller's thread. The result of {@link #image} is immutable and can be used by any thread.
  */
 final class MetadataShard {
+    private final SecurityState security = new SecurityState();
     private ClusterImage image;
     private long nextProducerId;
     private long commands;
@@ -40,6 +41,7 @@ final class MetadataShard {
     }
 
     ClusterImage image() {
+        image = security.update(image);
         return image;
     }
 
@@ -233,6 +235,8 @@ final class MetadataShard {
             image = image.withGroupConfigs(configured.group(), configured.configs());
         } else if (command instanceof FeatureSet set) {
             image = image.withFeature(set.name(), set.level(), set.change());
+        } else if (command instanceof SecurityCommand change) {
+            security.replay(change);
         } else if (command instanceof CommandsCounted counted) {
             commands = counted.count();
         }
@@ -257,6 +261,7 @@ final class MetadataShard {
         }
         int changes = image.features().changes();
         image.features().levels().forEach((name, level) -> snapshot.add(new FeatureSet(name, level, changes)));
+        security.addTo(snapshot);
         snapshot.add(new CommandsCounted(commands));
         return snapshot;
     }

@@ -149,10 +149,14 @@ public final class LocalQuorum implements MetadataQuorum {
         }
     }
 
-    private static ByteBuffer encode(List<ByteBuffer> commands) {
+    private static ByteBuffer encode(List<ByteBuffer> commands) throws IOException {
         int length = 4;
         for (ByteBuffer command : commands) {
             length += 4 + command.remaining();
+        }
+        if (length > MAX_ENTRY_BYTES) {
+            // The next start would take it for an incomplete write, and remove it.
+            throw new IOException("An entry of " + length + " bytes is too large for " + FILE + ".");
         }
         ByteBuffer entry = ByteBuffer.allocate(ENTRY_HEAD_BYTES + length);
         entry.putInt(length).putInt(0).putInt(commands.size());

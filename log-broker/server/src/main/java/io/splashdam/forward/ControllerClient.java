@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes requests for the active controller and decodes its responses. Thread-safe. */
 public final class ControllerClient {
-    private static final String CLIENT_ID = "splashdam-broker";
+    static final String CLIENT_ID = "splashdam-broker";
 
     private final Function<ByteBuffer, CompletableFuture<ByteBuffer>> forward;
     private final AtomicInteger correlationIds = new AtomicInteger();

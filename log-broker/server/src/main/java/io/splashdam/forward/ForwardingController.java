@@ -7,6 +7,7 @@ import io.splashdam.cluster.TransactionVersion;
 import io.splashdam.controller.ConfigUpdate;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.FeatureChange;
+import io.splashdam.controller.SecurityChanges;
 import io.splashdam.controller.Topics.NewTopic;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData;
@@ -163,6 +164,11 @@ public final class ForwardingController implements Controller {
             return published.awaitChange(
                     outcome, validateOnly, image -> image.features().transactionVersion() == level);
         });
+    }
+
+    @Override
+    public SecurityChanges security() {
+        return new SecurityForwarding(client, published);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.splashdam.cluster.Membership;
 import io.splashdam.cluster.Node;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.shaded.kafka.common.config.ConfigResource;
 import io.splashdam.shaded.kafka.image.FeaturesImage;
@@ -33,6 +34,7 @@ public final class ImageConverter {
     private final String clusterId;
     private final int nodeId;
     private final UsableSettings settings;
+    private final SecurityConverter securityConverter = new SecurityConverter();
     private MetadataImage source = MetadataImage.EMPTY;
     private ClusterImage result;
 
@@ -52,11 +54,13 @@ public final class ImageConverter {
     public ClusterImage convert(MetadataImage image, int voterCount, KRaftVersion kraftVersion) {
         Membership before = result.membership();
         Features features = features(image.features(), kraftVersion);
+        SecurityImage security = securityConverter.convert(image);
         if (image.configs() != source.configs()) {
             settings.update(image.configs());
         } else if (image.topics() == source.topics()
                 && image.cluster() == source.cluster()
                 && features.equals(result.features())
+                && security == result.security()
                 && before != null
                 && before.voterCount() == voterCount) {
             return result;
@@ -70,13 +74,14 @@ public final class ImageConverter {
         Map<Integer, BrokerImage> brokers = new TreeMap<>();
         image.cluster().brokers().forEach((id, broker) -> brokers.put(id, broker(broker)));
         result = ClusterImage.ofCluster(
-                clusterId,
-                nodeId,
-                new Membership(image.offset(), Collections.unmodifiableMap(brokers), voterCount),
-                topics,
-                settings.ofType(ConfigResource.Type.BROKER),
-                settings.ofType(ConfigResource.Type.GROUP),
-                features);
+                        clusterId,
+                        nodeId,
+                        new Membership(image.offset(), Collections.unmodifiableMap(brokers), voterCount),
+                        topics,
+                        settings.ofType(ConfigResource.Type.BROKER),
+                        settings.ofType(ConfigResource.Type.GROUP),
+                        features)
+                .withSecurity(security);
         source = image;
         return result;
     }
