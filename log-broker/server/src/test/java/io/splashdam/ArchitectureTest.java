@@ -38,6 +38,12 @@ class ArchitectureTest {
             .definedBy("io.splashdam.forward..")
             .layer("peer")
             .definedBy("io.splashdam.peer..")
+            .layer("login")
+            .definedBy("io.splashdam.login..")
+            .layer("sasl")
+            .definedBy("io.splashdam.sasl..")
+            .layer("tls")
+            .definedBy("io.splashdam.tls..")
             .layer("wire")
             .definedBy("io.splashdam.wire..")
             .layer("net")
@@ -52,10 +58,16 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("console")
             .mayOnlyBeAccessedByLayers("server")
+            .whereLayer("login")
+            .mayOnlyBeAccessedByLayers("server", "peer")
+            .whereLayer("sasl")
+            .mayOnlyBeAccessedByLayers("login")
+            .whereLayer("tls")
+            .mayOnlyBeAccessedByLayers("login", "peer")
             .whereLayer("wire")
-            .mayOnlyBeAccessedByLayers("api")
+            .mayOnlyBeAccessedByLayers("api", "login")
             .whereLayer("net")
-            .mayOnlyBeAccessedByLayers("wire", "api", "console", "server", "peer");
+            .mayOnlyBeAccessedByLayers("wire", "api", "console", "server", "peer", "login");
 
     @ArchTest
     static final ArchRule noCircles =
@@ -65,7 +77,12 @@ class ArchitectureTest {
     static final ArchRule nettyIsForTheNetworkPackages = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.splashdam.net..", "io.splashdam.wire..", "io.splashdam.console..", "io.splashdam.peer..")
+                    "io.splashdam.net..",
+                    "io.splashdam.wire..",
+                    "io.splashdam.console..",
+                    "io.splashdam.peer..",
+                    "io.splashdam.login..",
+                    "io.splashdam.tls..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..")
@@ -91,7 +108,11 @@ class ArchitectureTest {
     static final ArchRule kafkaIsForWireAndApi = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.splashdam.wire..", "io.splashdam.api..", "io.splashdam.forward..", "io.splashdam.peer..")
+                    "io.splashdam.wire..",
+                    "io.splashdam.api..",
+                    "io.splashdam.forward..",
+                    "io.splashdam.peer..",
+                    "io.splashdam.login..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(KAFKA);

@@ -131,6 +131,12 @@ final class LoadOptions {
             description = "Setting of the embedded broker or of Kafka's client. Repeatable.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
+    @Option(
+            names = {"--command-config", "--producer.config", "--consumer.config"},
+            paramLabel = "FILE",
+            description = "Properties file with settings of Kafka's client (default: SPLASHDAM_COMMAND_CONFIG).")
+    private @Nullable Path configFile;
+
     @Option(names = "--seed", paramLabel = "N", description = "Seed for random values (default: ${DEFAULT-VALUE}).")
     private long seed = 42;
 
@@ -185,7 +191,8 @@ final class LoadOptions {
 
     KafkaTopic kafkaTopic(int partitionsIfAbsent) {
         return KafkaTopic.prepare(
-                ConnectOptions.to(String.valueOf(where.bootstrap), settings), topicPlan(partitionsIfAbsent));
+                ConnectOptions.to(String.valueOf(where.bootstrap), settings).withFile(configFile),
+                topicPlan(partitionsIfAbsent));
     }
 
     private TopicPlan topicPlan(int partitionsIfAbsent) {

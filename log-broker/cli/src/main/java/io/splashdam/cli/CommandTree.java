@@ -13,6 +13,8 @@ import io.splashdam.cli.logdirs.LogDirsCommand;
 import io.splashdam.cli.offsets.OffsetsCommand;
 import io.splashdam.cli.records.ConsumeCommand;
 import io.splashdam.cli.records.ProduceCommand;
+import io.splashdam.cli.secure.SecureCommand;
+import io.splashdam.cli.secure.UsersCommand;
 import io.splashdam.cli.server.BrokerCommand;
 import io.splashdam.cli.shell.CommandShell;
 import io.splashdam.cli.shell.Terminal;
@@ -85,6 +87,8 @@ final class CommandTree {
         commands.put("delete-records", DeleteRecordsCommand::new);
         commands.put("log-dirs", LogDirsCommand::new);
         commands.put("dump-log", DumpLogCommand::new);
+        commands.put("secure", SecureCommand::new);
+        commands.put("users", UsersCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("apply", ApplyCommand::new);

@@ -3,12 +3,14 @@ package io.splashdam.broker;
 import io.splashdam.access.AuditLog;
 import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.config.AuthenticationConfig;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.config.ListenerConfig;
 import io.splashdam.controller.BrokerConfigChanges;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.GroupConfigChanges;
+import io.splashdam.controller.NewUsers;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.group.GroupCoordinator;
@@ -72,6 +74,7 @@ public final class Broker implements AutoCloseable {
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
     private final AuditLog audit;
+    private final Authentication authentication;
     private final List<Consumer<ClusterImage>> imageListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
     private volatile boolean closed;
@@ -101,6 +104,7 @@ public final class Broker implements AutoCloseable {
         this.clock = clock;
         this.toClose = toClose;
         audit = new AuditLog(clock);
+        authentication = closeOnShutdown(openAuthentication(disk));
         monitoring = BrokerMonitoring.open(config, clock, partitions, this::image, toClose);
         descriptors = disk.root() == null
                 ? FileDescriptors.of(FileDescriptors.UNLIMITED, 0, maxConnections(config))
@@ -108,11 +112,14 @@ public final class Broker implements AutoCloseable {
         SnapshotRequests.refuseIncompleteRestore(disk);
         directory = closeOnShutdown(
                 LogDirectory.open(disk, mode.directoryConfig(directoryConfig(config, descriptors)), clock, random));
+        SecuredMarker.update(disk, config.authentication());
         SnapshotRequests.deleteOld(directory);
         monitoring.onDirectoryOpened(directory);
-        NodeMode.Loaded loaded = mode.load(directory, this::image);
+        NodeMode.Loaded loaded = mode.load(directory, this::image, authentication);
         controller = loaded.controller();
         image = loaded.image();
+        authentication.updateUsers(image.security());
+        monitoring.metrics().add(authentication);
         this.config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));
         BrokerConfig effective = this.config.current();
         recoveryReport = directory.recover(Replicas.expectedLogs(image, effective), loaded.isObsolete());
@@ -159,6 +166,9 @@ public final class Broker implements AutoCloseable {
                         () -> config().storage().producerIdExpirationMs())
                 .every(config.storage().retentionCheckIntervalMs(), timer);
         mode.serveBackups(storage, timer);
+        if (disk.exists(NewUsers.FILE)) {
+            NewUsers.create(disk, controller, audit);
+        }
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane);
     }
 
@@ -224,6 +234,18 @@ public final class Broker implements AutoCloseable {
                         + " io.splashdam:splashdam-server."));
     }
 
+    private Authentication openAuthentication(Disk disk) throws IOException {
+        AuthenticationConfig settings = config().authentication();
+        SecuredMarker.check(disk, settings);
+        if (!settings.isEnabled()) {
+            return Authentication.NONE;
+        }
+        return ServiceLoader.load(Authentication.Factory.class)
+                .findFirst()
+                .map(factory -> factory.open(config, audit, clock))
+                .orElse(Authentication.NONE);
+    }
+
     private Coordinators createCoordinators(@Nullable Peers peers, RandomGenerator random) {
         var components = new Coordinators.Components(
                 config(),
@@ -265,6 +287,7 @@ public final class Broker implements AutoCloseable {
     }
 
     private void publish(ClusterImage changed) {
+        authentication.updateUsers(changed.security());
         image = changed;
         coordinators.onMetadataChanged();
         imageListeners.forEach(listener -> listener.accept(changed));
@@ -300,6 +323,11 @@ public final class Broker implements AutoCloseable {
     /** Returns the log of refusals and administrative changes. */
     public AuditLog audit() {
         return audit;
+    }
+
+    /** Returns the users and the certificate that all endpoints share. */
+    public Authentication authentication() {
+        return authentication;
     }
 
     /** Returns the partitions that this broker hosts. */

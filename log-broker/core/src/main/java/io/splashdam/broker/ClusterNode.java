@@ -40,10 +40,11 @@ final class ClusterNode implements NodeMode {
     }
 
     @Override
-    public Loaded load(LogDirectory opened, Supplier<ClusterImage> published) throws IOException {
+    public Loaded load(LogDirectory opened, Supplier<ClusterImage> published, Authentication authentication)
+            throws IOException {
         directory = opened;
         peers = Broker.loadService(Peers.Factory.class, "connect to other brokers")
-                .open(config, controlPlane.interBrokerListener(), published);
+                .open(config, controlPlane.interBrokerListener(), published, authentication);
         toClose.push(peers);
         // The image is newer than every log here, so a log that it does not assign has been deleted or moved.
         return new Loaded(controlPlane.register(), controlPlane.controller(published), topicId -> true, peers);

@@ -26,7 +26,8 @@ interface NodeMode {
      *
      * @param published returns the last image that the broker has applied
      */
-    Loaded load(LogDirectory directory, Supplier<ClusterImage> published) throws IOException;
+    Loaded load(LogDirectory directory, Supplier<ClusterImage> published, Authentication authentication)
+            throws IOException;
 
     /** Opens the partitions, and applies changes of the metadata to them from now on. */
     void start(

@@ -4,6 +4,7 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.coordinator.routing.TransactionPeers;
 import io.splashdam.follower.LeaderConnection;
+import java.io.IOException;
 import java.util.function.Supplier;
 
 /** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */
@@ -26,6 +27,7 @@ public interface Peers extends TransactionPeers, AutoCloseable {
          * @param listener the name of the listener that brokers use to connect to each other
          * @param image returns the current metadata, which has the addresses
          */
-        Peers open(BrokerConfig config, String listener, Supplier<ClusterImage> image);
+        Peers open(BrokerConfig config, String listener, Supplier<ClusterImage> image, Authentication authentication)
+                throws IOException;
     }
 }

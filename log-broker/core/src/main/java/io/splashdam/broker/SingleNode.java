@@ -37,7 +37,8 @@ final class SingleNode implements NodeMode {
     }
 
     @Override
-    public Loaded load(LogDirectory directory, Supplier<ClusterImage> published) throws IOException {
+    public Loaded load(LogDirectory directory, Supplier<ClusterImage> published, Authentication authentication)
+            throws IOException {
         LocalQuorum quorum = LocalQuorum.open(directory.disk());
         toClose.push(quorum);
         controller =

@@ -122,6 +122,9 @@ final class SnapshotRequests {
             for (String path : METADATA) {
                 snapshot.link(path, disk.size(path), target);
             }
+            if (disk.exists(SecuredMarker.FILE)) {
+                snapshot.link(SecuredMarker.FILE, 0, target);
+            }
             List<BackupFile> files = snapshot.link(target);
             folder.finish(new Manifest(files));
             return files.size();

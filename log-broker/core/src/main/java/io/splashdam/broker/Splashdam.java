@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ListenerConfig;
+import io.splashdam.config.SecurityDirectory;
 import io.splashdam.local.LocalClient;
 import io.splashdam.log.disk.FileDisk;
 import io.splashdam.log.disk.MemoryDisk;
@@ -56,7 +57,7 @@ public final class Splashdam implements AutoCloseable {
     public static Splashdam open(Path directory, Map<String, String> settings) {
         try {
             return ready(Broker.start(
-                    BrokerConfig.of(settings),
+                    BrokerConfig.of(SecurityDirectory.addTo(settings, directory)),
                     new FileDisk(directory),
                     Broker.Threads.OWN,
                     InstantSource.system(),

@@ -35,6 +35,7 @@ public final class BrokerConfig {
     private final ConsoleConfig console;
     private final TransactionConfig transaction;
     private final @Nullable ClusterConfig cluster;
+    private final AuthenticationConfig authentication;
 
     private BrokerConfig(Settings settings, Map<String, String> foreign, List<String> warnings, Machine machine) {
         this.settings = settings;
@@ -51,6 +52,7 @@ public final class BrokerConfig {
         this.console = ConsoleConfig.of(settings);
         this.transaction = TransactionConfig.of(settings);
         this.cluster = cluster(settings, foreign, Listeners.of(settings, foreign));
+        this.authentication = authentication(settings, foreign);
     }
 
     /** Returns the default configuration. Some defaults depend on the cores and the heap size of this process. */
@@ -82,7 +84,7 @@ public final class BrokerConfig {
         Map<String, String> known = new HashMap<>();
         Map<String, String> foreign = new TreeMap<>();
         new TreeMap<>(given).forEach((key, value) -> {
-            Setting setting = BrokerSettings.all().get(key);
+            Setting setting = BrokerSettings.find(key);
             if (setting != null) {
                 problems.check(() -> known.put(key, setting.canonical(value)));
             } else {
@@ -96,6 +98,7 @@ public final class BrokerConfig {
         problems.throwAll(origins);
         List<String> warnings = new ArrayList<>(notes);
         warnings.addAll(KafkaConfigWarnings.of(foreign, Listeners.of(settings, foreign)));
+        warnings.addAll(authentication(settings, foreign).warnings());
         return new BrokerConfig(
                 Roles.of(foreign) == Roles.SINGLE_NODE ? settings : withClusterDefaults(known),
                 foreign,
@@ -116,7 +119,7 @@ public final class BrokerConfig {
             Settings settings, Map<String, String> foreign, Machine machine, ConfigProblems problems) {
         problems.check(() -> nodeId(settings));
         problems.check(() -> dataDirectory(settings));
-        problems.check(() -> cluster(settings, foreign, Listeners.of(settings, foreign)));
+        problems.check(() -> authentication(settings, foreign).check());
         problems.check(() -> NetworkConfig.limits(settings, machine));
         problems.check(() -> RingConfig.of(settings));
         problems.check(() -> CleaningConfig.of(settings, machine));
@@ -153,7 +156,7 @@ public final class BrokerConfig {
 
     private static void checkForeign(String key, String value) {
         if (!KafkaKeys.isKnown(key)) {
-            throw new ConfigException(key, value, unknown(key));
+            throw new ConfigException(key, KafkaKeys.isSecret(key) ? Secret.HIDDEN : value, unknown(key));
         }
         String refusal = KafkaKeys.refusal(key, value);
         if (refusal != null) {
@@ -198,6 +201,11 @@ public final class BrokerConfig {
         return Roles.of(foreign) == Roles.SINGLE_NODE ? null : new ClusterConfig(settings, foreign, listeners);
     }
 
+    private static AuthenticationConfig authentication(Settings settings, Map<String, String> foreign) {
+        Listeners listeners = Listeners.of(settings, foreign);
+        return new AuthenticationConfig(settings, foreign, listeners, cluster(settings, foreign, listeners));
+    }
+
     private static int nodeId(Settings settings) {
         int nodeId = settings.int32(BrokerSettings.NODE_ID);
         int brokerId = settings.int32(BrokerSettings.BROKER_ID);
@@ -208,7 +216,7 @@ public final class BrokerConfig {
         return nodeId;
     }
 
-    private static @Nullable String dataDirectory(Settings settings) {
+    static @Nullable String dataDirectory(Settings settings) {
         String given = settings.text(BrokerSettings.LOG_DIRS);
         if (given == null || given.isEmpty()) {
             String one = settings.text(BrokerSettings.LOG_DIR);
@@ -262,6 +270,11 @@ public final class BrokerConfig {
     /** Returns the settings of the cluster, or null if this is a single node. */
     public @Nullable ClusterConfig cluster() {
         return cluster;
+    }
+
+    /** Returns the settings of TLS and SASL. */
+    public AuthenticationConfig authentication() {
+        return authentication;
     }
 
     /** Returns the limits of the ring. */

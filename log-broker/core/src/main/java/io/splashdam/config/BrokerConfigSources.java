@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the settings of a broker from several sources, and remembers the source of each value for error messages. In
@@ -36,8 +37,14 @@ public final class BrokerConfigSources {
     private static final String PREFIX = "SPLASHDAM_";
 
     /** Variables of the launcher script and the JVM, which are not broker settings. */
-    private static final Set<String> LAUNCHER_VARIABLES =
-            Set.of("SPLASHDAM_BOOTSTRAP", "SPLASHDAM_JAVA_OPTS", "SPLASHDAM_LOG", "SPLASHDAM_NO_BUILD");
+    private static final Set<String> LAUNCHER_VARIABLES = Set.of(
+            "SPLASHDAM_BOOTSTRAP",
+            "SPLASHDAM_COMMAND_CONFIG",
+            "SPLASHDAM_PROFILE",
+            "SPLASHDAM_PROFILES",
+            "SPLASHDAM_JAVA_OPTS",
+            "SPLASHDAM_LOG",
+            "SPLASHDAM_NO_BUILD");
 
     /** Variables that Kubernetes adds to each container if there is a service with the name splashdam or kafka. */
     private static final Pattern KUBERNETES_VARIABLES = Pattern.compile(
@@ -48,6 +55,7 @@ public final class BrokerConfigSources {
     private final Map<String, SourcedValue> environment = new HashMap<>();
     private final Map<String, SourcedValue> flags = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private @Nullable Path defaultDirectory;
 
     private record SourcedValue(String value, String origin) {}
 
@@ -169,6 +177,16 @@ public final class BrokerConfigSources {
     }
 
     /**
+     * Adds the settings of a secured data directory, with the lowest precedence.
+     *
+     * @param byDefault the data directory if the settings name none
+     */
+    public BrokerConfigSources securityOfDataDirectory(Path byDefault) {
+        defaultDirectory = byDefault;
+        return this;
+    }
+
+    /**
      * Returns the configuration from all sources.
      *
      * @throws ConfigException if settings are invalid or unknown. The message lists all of them with their sources, in
@@ -189,6 +207,15 @@ public final class BrokerConfigSources {
             values.put(key, found.value());
             origins.put(key, found.origin());
         });
-        return BrokerConfig.of(values, origins, notes, machine);
+        if (defaultDirectory == null) {
+            return BrokerConfig.of(values, origins, notes, machine);
+        }
+        String data = BrokerConfig.dataDirectory(new Settings(values));
+        Map<String, String> all =
+                SecurityDirectory.addTo(values, data == null ? defaultDirectory : Path.of(data.strip()));
+        for (String key : all.keySet()) {
+            origins.putIfAbsent(key, SecurityDirectory.SETTINGS);
+        }
+        return BrokerConfig.of(all, origins, notes, machine);
     }
 }

@@ -619,6 +619,7 @@ final class BrokerSettings {
         for (TopicSetting topicSetting : TopicSettings.all().values()) {
             topicSetting.brokerSettings().forEach(BrokerSettings::add);
         }
+        AuthenticationSettings.all().forEach(BrokerSettings::add);
         add(TopicSettings.INTERNAL_SEGMENT_BYTES);
         ClusterSettings.all().forEach(BrokerSettings::add);
     }
@@ -627,6 +628,12 @@ final class BrokerSettings {
 
     static Map<String, Setting> all() {
         return TABLE;
+    }
+
+    /** Returns the definition of a key, which may have the prefix of a listener, or null if there is none. */
+    static @Nullable Setting find(String key) {
+        Setting setting = TABLE.get(key);
+        return setting != null ? setting : AuthenticationSettings.prefixed(key);
     }
 
     private static Setting text(String name, @Nullable String defaultText, String documentation) {

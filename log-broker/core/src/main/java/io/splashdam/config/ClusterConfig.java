@@ -2,6 +2,7 @@ package io.splashdam.config;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -20,6 +21,7 @@ public final class ClusterConfig {
     private final List<Endpoint> bootstrapServers;
     private final @Nullable ListenerConfig controllerListener;
     private final String interBrokerListener;
+    private final String controllerListenerName;
 
     ClusterConfig(Settings settings, Map<String, String> foreign, Listeners listeners) {
         Roles roles = Roles.of(foreign);
@@ -34,7 +36,7 @@ public final class ClusterConfig {
         controllerListener = roles == Roles.BROKER ? null : ownListener(foreign, listeners);
         interBrokerListener = listeners.interBroker(foreign);
         listeners.clients().forEach(ClusterConfig::requireFixedPort);
-        Listeners.requirePlaintextController(name, foreign);
+        controllerListenerName = name.toUpperCase(Locale.ROOT);
         if (controllerListener != null && heartbeatIntervalMs() > sessionTimeoutMs() / 2) {
             throw new ConfigException(
                     ClusterSettings.HEARTBEAT_INTERVAL_MS.name(),
@@ -110,6 +112,11 @@ public final class ClusterConfig {
     /** Returns the listener of this node's controller, or null if the node is only a broker. */
     public @Nullable ListenerConfig controllerListener() {
         return controllerListener;
+    }
+
+    /** Returns the name of the listener at which this node connects to controllers. */
+    public String controllerListenerName() {
+        return controllerListenerName;
     }
 
     /** Returns {@code controller.quorum.voters} by node id. It may be empty if the node is only a broker. */

@@ -25,6 +25,12 @@ final class ConfigDescriptions {
                 descriptions.add(ofBroker(setting, broker));
             }
         }
+        for (String key : broker.givenKeys()) {
+            Setting ofListener = AuthenticationSettings.prefixed(key);
+            if (ofListener != null) {
+                descriptions.add(ofBroker(ofListener, broker));
+            }
+        }
         descriptions.sort(Comparator.comparing(ConfigDescription::name));
         return descriptions;
     }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 public final class DynamicBrokerConfig {
     private final BrokerConfig given;
     private final List<Consumer<BrokerConfig>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<BrokerConfig>> checks = new CopyOnWriteArrayList<>();
     private volatile BrokerConfig current;
 
     /** Creates the configuration with the settings from the start of the broker. */
@@ -53,6 +54,25 @@ public final class DynamicBrokerConfig {
      */
     public void addListener(Consumer<BrokerConfig> listener) {
         listeners.add(listener);
+    }
+
+    /** Returns the settings from the start of the broker. */
+    public BrokerConfig initial() {
+        return given;
+    }
+
+    /** Adds a check of requested changes, which throws a {@link ConfigException} to reject one. */
+    public void addCheck(Consumer<BrokerConfig> check) {
+        checks.add(check);
+    }
+
+    /**
+     * Checks that the running components can apply a configuration.
+     *
+     * @throws ConfigException if one of them cannot
+     */
+    public void check(BrokerConfig requested) {
+        checks.forEach(check -> check.accept(requested));
     }
 
     /** Removes a listener. */

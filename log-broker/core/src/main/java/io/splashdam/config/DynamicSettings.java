@@ -38,7 +38,7 @@ final class DynamicSettings {
     }
 
     static boolean contains(Setting setting) {
-        return NAMES.contains(setting.name());
+        return NAMES.contains(setting.name()) || AuthenticationSettings.isDynamic(setting.name());
     }
 
     /**
@@ -59,6 +59,10 @@ final class DynamicSettings {
             if (value == null) {
                 throw new ConfigException(change.name(), "null", "specify a value, or delete the setting");
             }
+            if (value.matches("(?s).*?\\$\\{\\w+:.*")) {
+                throw new ConfigException(
+                        change.name(), Secret.HIDDEN, "config providers are not supported; set the value directly");
+            }
             changed.put(
                     setting.name(),
                     switch (change.op()) {
@@ -73,7 +77,9 @@ final class DynamicSettings {
             ConfigChange.Op op, Setting setting, String value, Map<String, String> changed, Settings effective) {
         if (setting.type() != ConfigType.LIST) {
             throw new ConfigException(
-                    setting.name(), value, "only lists can be appended to or subtracted from; set it instead");
+                    setting.name(),
+                    setting.isSensitive() ? Secret.HIDDEN : value,
+                    "only lists can be appended to or subtracted from; set it instead");
         }
         String now = changed.getOrDefault(setting.name(), effective.required(setting));
         Set<String> elements = new LinkedHashSet<>(Settings.elements(now));
@@ -88,8 +94,8 @@ final class DynamicSettings {
 
     private static Setting required(String name, @Nullable String value) {
         String shown = value == null ? "" : KafkaKeys.isSecret(name) ? "[hidden]" : value;
-        Setting setting = BrokerSettings.all().get(name);
-        if (setting != null && NAMES.contains(name)) {
+        Setting setting = BrokerSettings.find(name);
+        if (setting != null && contains(setting)) {
             return setting;
         }
         String reason = ReadOnlyReasons.of(name);

@@ -40,6 +40,11 @@ public record Endpoint(String name, String host, int port) {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
     }
 
+    /** Returns whether a host is written as an address of the loopback interface. Does not look up names. */
+    static boolean isLoopback(String host) {
+        return host.matches("localhost|127(\\.\\d+){3}|::1|\\[::1]");
+    }
+
     /** Returns {@code HOST:PORT}. */
     public String address() {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +35,23 @@ final class KafkaKeys {
             "controller.listener.names",
             "inter.broker.listener.name",
             "listener.security.protocol.map",
-            "process.roles");
+            "process.roles",
+            "security.inter.broker.protocol");
 
     private static final String REMOVE = "is not supported yet; remove it";
     private static final String TRUST = REMOVE + ", and make sure that only trusted clients can reach this broker";
     private static final String ADDRESS = "was removed in Kafka 3; set the address in ";
+    private static final String NO_PLUG_INS = "plug-ins are not supported; ";
+    private static final String NO_SUCH_SETTING =
+            "is not among the supported settings of docs/configuration.md; correct its name, or remove it";
+
+    /** The prefixes of settings of TLS and SASL that only tune Kafka. */
+    private static final List<String> TUNING = List.of(
+            "ssl.secure.random.implementation",
+            "sasl.login.refresh.",
+            "sasl.login.retry.",
+            "sasl.oauthbearer.jwks.endpoint.retry.",
+            "sasl.oauthbearer.scope.claim.name");
 
     /**
      * The rejected settings. The first matching rule applies. A pattern that ends with a dot matches all keys with this
@@ -48,15 +61,43 @@ final class KafkaKeys {
             new Rule("authorizer.class.name", String::isEmpty, TRUST),
             new Rule("super.users", String::isEmpty, TRUST),
             new Rule("allow.everyone.if.no.acl.found", "true"::equals, TRUST),
-            new Rule("principal.builder.class", String::isEmpty, TRUST),
-            new Rule("sasl.", String::isEmpty, TRUST),
-            new Rule("ssl.", String::isEmpty, TRUST),
-            new Rule("security.inter.broker.protocol", "PLAINTEXT"::equals, TRUST),
-            new Rule("security.providers", String::isEmpty, TRUST),
-            new Rule("listener.name.", value -> false, TRUST),
-            new Rule("connections.max.reauth.ms", "0"::equals, TRUST),
-            new Rule("delegation.token.secret.key", String::isEmpty, TRUST),
-            new Rule("delegation.token.master.key", String::isEmpty, TRUST),
+            new Rule(
+                    "principal.builder.class",
+                    builtIn("authenticator.DefaultKafkaPrincipalBuilder"),
+                    NO_PLUG_INS + "use ssl.principal.mapping.rules"),
+            new Rule(
+                    "sasl.server.callback.handler.class",
+                    builtIn(
+                            "oauthbearer.OAuthBearerValidatorCallbackHandler",
+                            "oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
+                            "plain.internals.PlainServerCallbackHandler",
+                            "scram.internals.ScramServerCallbackHandler"),
+                    NO_PLUG_INS + "use SCRAM users or OAUTHBEARER"),
+            new Rule(
+                    "sasl.oauthbearer.jwt.validator.class",
+                    builtIn("oauthbearer.DefaultJwtValidator", "oauthbearer.BrokerJwtValidator"),
+                    NO_PLUG_INS + "remove it"),
+            new Rule("sasl.oauthbearer.allow.", "false"::equals, "issuer and audience are always verified; remove it"),
+            new Rule("sasl.kerberos.", String::isEmpty, SaslConfig.NO_GSSAPI),
+            new Rule("sasl.", String::isEmpty, NO_SUCH_SETTING),
+            new Rule(
+                    "ssl.engine.factory.class",
+                    builtIn("ssl.DefaultSslEngineFactory"),
+                    NO_PLUG_INS + "remove it; changed certificates are reloaded anyway"),
+            new Rule(
+                    "ssl.protocol",
+                    Set.of("", "TLS", "TLSv1.2", "TLSv1.3")::contains,
+                    "remove it, and set ssl.enabled.protocols"),
+            new Rule("ssl.keymanager.algorithm", Set.of("", "SunX509", "PKIX")::contains, NO_PLUG_INS + "remove it"),
+            new Rule("ssl.trustmanager.algorithm", Set.of("", "SunX509", "PKIX")::contains, NO_PLUG_INS + "remove it"),
+            new Rule("ssl.", String::isEmpty, NO_SUCH_SETTING),
+            new Rule("security.providers", String::isEmpty, NO_PLUG_INS + "remove it"),
+            new Rule(
+                    "listener.name.",
+                    value -> false,
+                    "only settings of TLS and SASL can differ between listeners; write the names of listener and mechanism in lower case"),
+            new Rule("delegation.token.secret.key", String::isEmpty, SaslConfig.NO_DELEGATION_TOKENS),
+            new Rule("delegation.token.master.key", String::isEmpty, SaslConfig.NO_DELEGATION_TOKENS),
             new Rule("max.connection.creation.rate", "2147483647"::equals, REMOVE + ", and limit max.connections"),
             new Rule("max.connections.per.ip.overrides", String::isEmpty, REMOVE + ", and set max.connections.per.ip"),
             new Rule("client.quota.callback.class", String::isEmpty, REMOVE),
@@ -85,6 +126,11 @@ final class KafkaKeys {
 
     private KafkaKeys() {}
 
+    private static Predicate<String> builtIn(String... classes) {
+        return value -> value.isEmpty()
+                || Stream.of(classes).anyMatch(name -> value.equals("org.apache.kafka.common.security." + name));
+    }
+
     /** Returns the names of all broker settings of Kafka, including those that are supported here. */
     static Set<String> names() {
         return NAMES;
@@ -102,17 +148,23 @@ final class KafkaKeys {
 
     /** Returns a remedy if the setting is rejected, or null if it is accepted. */
     static @Nullable String refusal(String key, String value) {
-        Rule rule = rule(key);
+        String plain = AuthenticationSettings.withoutPrefix(key);
+        if (TUNING.stream().anyMatch(plain::startsWith)) {
+            return null;
+        }
+        Rule rule = rule(
+                plain.startsWith("ssl.") || plain.startsWith("sasl.") || plain.startsWith("principal.") ? plain : key);
         return rule == null || rule.isAccepted().test(value.strip()) ? null : rule.remedy();
     }
 
     /** Returns whether the value is a secret, which must not appear in messages. */
     static boolean isSecret(String key) {
-        return key.contains("password")
+        // The value of a misspelled or unsupported security setting may be a secret too.
+        return key.matches("(.*\\.)?(ssl|sasl)\\..*")
+                || key.contains("pass")
                 || key.contains("secret")
                 || key.contains("jaas")
-                || key.endsWith(".key")
-                || key.contains("passphrase");
+                || key.endsWith(".key");
     }
 
     /** Returns the rejected settings with their remedies, in the order of the rules. */

@@ -24,13 +24,13 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
     /** Listeners whose names begin with this prefix do not require an entry in the protocol map. In Kafka they do. */
     private static final String PLAINTEXT_PREFIX = PLAINTEXT + "_";
 
-    private static final Set<String> SECURED = Set.of("SSL", "SASL_PLAINTEXT", "SASL_SSL");
     private static final Pattern IPV4 = Pattern.compile("\\d+\\.\\d+\\.\\d+\\.\\d+");
 
     private static final String LISTENERS = BrokerSettings.LISTENERS.name();
     private static final String ADVERTISED = BrokerSettings.ADVERTISED_LISTENERS.name();
     private static final String PROTOCOL_MAP = "listener.security.protocol.map";
     private static final String INTER_BROKER = "inter.broker.listener.name";
+    private static final String INTER_BROKER_PROTOCOL = "security.inter.broker.protocol";
 
     /**
      * Evaluates the settings of the listeners.
@@ -54,9 +54,10 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
         if (Roles.of(foreign) == Roles.CONTROLLER) {
             return new Listeners(List.of(), List.copyOf(controllers));
         }
-        checkClients(clients, settings.required(BrokerSettings.LISTENERS), foreign.getOrDefault(PROTOCOL_MAP, ""));
+        checkClients(clients, settings.required(BrokerSettings.LISTENERS), foreign);
         checkExisting(ADVERTISED, advertised.values(), clients);
         checkInterBroker(foreign.getOrDefault(INTER_BROKER, ""), clients);
+        checkInterBrokerProtocol(foreign, clients);
         List<ListenerConfig> listeners = new ArrayList<>();
         clients.forEach(bind -> listeners.add(new ListenerConfig(bind, advertised(bind, advertised.get(bind.name())))));
         return new Listeners(List.copyOf(listeners), List.copyOf(controllers));
@@ -64,7 +65,7 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
 
     /** Returns the name of the listener that brokers use to connect to each other. */
     String interBroker(Map<String, String> foreign) {
-        String given = upper(foreign.getOrDefault(INTER_BROKER, ""));
+        String given = upper(foreign.getOrDefault(INTER_BROKER, foreign.getOrDefault(INTER_BROKER_PROTOCOL, "")));
         if (!given.isEmpty()) {
             return given;
         }
@@ -72,15 +73,19 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
         return names.isEmpty() || names.contains(PLAINTEXT) ? PLAINTEXT : names.get(0);
     }
 
-    /** Fails if the controller listener with this name is configured with TLS or SASL. */
-    static void requirePlaintextController(String name, Map<String, String> foreign) {
-        String protocol = protocolOf(upper(name), protocols(foreign.getOrDefault(PROTOCOL_MAP, "")));
-        if (protocol != null && !protocol.equals(PLAINTEXT)) {
-            throw new ConfigException(
-                    Roles.LISTENER_NAMES,
-                    name,
-                    "the protocol " + protocol + " is not supported yet; use PLAINTEXT on a trusted network");
+    /** Returns the protocol that the map or the name of a listener specifies, or null if neither does. */
+    static @Nullable SecurityProtocol protocolOf(String name, Map<String, String> foreign) {
+        String map = foreign.getOrDefault(PROTOCOL_MAP, "");
+        String mapped = protocols(map).get(name);
+        if (mapped == null) {
+            return name.startsWith(PLAINTEXT_PREFIX) ? SecurityProtocol.PLAINTEXT : SecurityProtocol.named(name);
         }
+        SecurityProtocol protocol = SecurityProtocol.named(mapped);
+        if (protocol == null) {
+            throw new ConfigException(
+                    PROTOCOL_MAP, map, "expected PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL for " + name);
+        }
+        return protocol;
     }
 
     /** Parses a list of endpoints, and returns them by name in their original order. */
@@ -107,15 +112,20 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
         return binds;
     }
 
-    private static void checkClients(List<Endpoint> clients, String given, String protocolMap) {
+    private static void checkClients(List<Endpoint> clients, String given, Map<String, String> foreign) {
         if (clients.isEmpty()) {
             throw new ConfigException(
                     LISTENERS, given, "expected an address for clients, such as PLAINTEXT://127.0.0.1:9092");
         }
-        Map<String, String> protocols = protocols(protocolMap);
+
         for (int i = 0; i < clients.size(); i++) {
             Endpoint client = clients.get(i);
-            requirePlaintext(client, protocolOf(client.name(), protocols));
+            if (protocolOf(client.name(), foreign) == null) {
+                throw new ConfigException(
+                        LISTENERS,
+                        client.toString(),
+                        "set its protocol in " + PROTOCOL_MAP + ", or use PLAINTEXT://HOST:PORT");
+            }
             for (Endpoint earlier : clients.subList(0, i)) {
                 if (client.port() != 0 && client.port() == earlier.port() && !isIpv4AndIpv6(earlier, client)) {
                     throw new ConfigException(
@@ -163,6 +173,20 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
         }
     }
 
+    private static void checkInterBrokerProtocol(Map<String, String> foreign, List<Endpoint> clients) {
+        String protocol = upper(foreign.getOrDefault(INTER_BROKER_PROTOCOL, ""));
+        if (protocol.isEmpty() || Roles.of(foreign) == Roles.SINGLE_NODE) {
+            return;
+        }
+        if (foreign.containsKey(INTER_BROKER)
+                || clients.stream().noneMatch(client -> client.name().equals(protocol))) {
+            throw new ConfigException(
+                    INTER_BROKER_PROTOCOL,
+                    protocol,
+                    "remove it, and name a listener in " + INTER_BROKER + "; " + choices(clients));
+        }
+    }
+
     private static String choices(List<Endpoint> clients) {
         return "use " + String.join(" or ", clients.stream().map(Endpoint::name).toList());
     }
@@ -181,29 +205,6 @@ record Listeners(List<ListenerConfig> clients, List<Endpoint> controllers) {
                             + " in " + ADVERTISED + ", with the host name that clients use");
         }
         return advertised;
-    }
-
-    private static @Nullable String protocolOf(String name, Map<String, String> protocols) {
-        String mapped = protocols.get(name);
-        if (mapped != null || SECURED.contains(name)) {
-            return mapped != null ? mapped : name;
-        }
-        return name.equals(PLAINTEXT) || name.startsWith(PLAINTEXT_PREFIX) ? PLAINTEXT : null;
-    }
-
-    private static void requirePlaintext(Endpoint listener, @Nullable String protocol) {
-        if (protocol == null) {
-            throw new ConfigException(
-                    LISTENERS,
-                    listener.toString(),
-                    "set its protocol in " + PROTOCOL_MAP + ", or use PLAINTEXT://HOST:PORT");
-        }
-        if (!protocol.equals(PLAINTEXT)) {
-            throw new ConfigException(
-                    LISTENERS,
-                    listener.toString(),
-                    "the protocol " + protocol + " is not supported yet; use PLAINTEXT on a trusted network");
-        }
     }
 
     private static Map<String, String> protocols(String map) {

@@ -38,10 +38,12 @@ final class ReadOnlyReasons {
         REASONS.put("transaction.partition.verification.enable", "partitions are always verified");
         REASONS.put(
                 "metric.reporters", "metrics are served by the console; set console.listener when the broker starts");
-        String plaintext = "only PLAINTEXT listeners are supported so far";
-        REASONS.put("ssl.", plaintext);
-        REASONS.put("sasl.", plaintext);
-        REASONS.put("principal.builder.class", plaintext);
+        String stores =
+                "only key stores and trust stores can, with the prefix of a listener, such as listener.name.ssl.ssl.keystore.location";
+        REASONS.put("ssl.", stores);
+        REASONS.put("listener.name.", stores);
+        REASONS.put("sasl.", "listeners are opened when the broker starts; " + RESTART);
+        REASONS.put("principal.builder.class", "plug-ins are not supported");
         REASONS.put("config.providers", "config providers are not supported; set the value directly");
         String remote = "remote storage is not supported yet";
         REASONS.put("remote.", remote);

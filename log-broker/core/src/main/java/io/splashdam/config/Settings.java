@@ -3,6 +3,8 @@ package io.splashdam.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,15 @@ final class Settings {
                 new Layer(ConfigSource.DYNAMIC_BROKER, toThis),
                 new Layer(ConfigSource.DYNAMIC_DEFAULT_BROKER, toAll),
                 layers.get(layers.size() - 1)));
+    }
+
+    /** Returns the names that are set at any level, in alphabetical order. */
+    Set<String> givenKeys() {
+        Set<String> keys = new TreeSet<>();
+        for (Layer layer : layers) {
+            keys.addAll(layer.given().keySet());
+        }
+        return keys;
     }
 
     boolean isGiven(Setting setting) {

@@ -97,6 +97,10 @@ public final class BrokerConfigChanges {
         BrokerConfig wouldBe = config.preview(
                 broker.equals(ALL) ? changed : now.brokerConfigs(ALL),
                 broker.equals(ALL) ? now.brokerConfigs(here) : changed);
+        Map<String, String> added = new HashMap<>(changed);
+        added.entrySet().removeAll(now.brokerConfigs(broker).entrySet());
+        wouldBe.authentication().checkDynamic(added.keySet(), broker.equals(ALL));
+        config.check(wouldBe);
         for (TopicImage topic : now.topics()) {
             TopicConfig.of(wouldBe, topic.configs());
         }

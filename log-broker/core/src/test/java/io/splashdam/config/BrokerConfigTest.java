@@ -96,7 +96,7 @@ class BrokerConfigTest {
                         "ring.slots", "3",
                         "log.retention.mss", "1",
                         "super.users", "User:a",
-                        "listeners", "SSL://h:1",
+                        "listeners", "TLS://h:1",
                         "log.dirs", "/a,/b"))
                 .isInstanceOfSatisfying(
                         ConfigException.class, e -> assertThat(e.count()).isEqualTo(6))
@@ -117,15 +117,12 @@ class BrokerConfigTest {
         for (String key : new String[] {
             "authorizer.class.name",
             "super.users",
-            "sasl.enabled.mechanisms",
-            "ssl.keystore.location",
-            "ssl.client.auth",
-            "listener.name.external.ssl.keystore.location",
+            "sasl.login.class",
+            "ssl.provider",
+            "listener.name.external.ssl.engine.factory.class",
             "quota.window.num",
             "remote.log.storage.manager.class.name",
             "config.providers",
-            "principal.builder.class",
-            "delegation.token.secret.key",
         }) {
             assertThatThrownBy(() -> of(key, "something"))
                     .isInstanceOf(ConfigException.class)
@@ -138,8 +135,8 @@ class BrokerConfigTest {
 
     @Test
     void secretsAreNotShown() {
-        assertThatThrownBy(() -> of("ssl.keystore.password", "hunter2"))
-                .hasMessageStartingWith("ssl.keystore.password=[hidden]")
+        assertThatThrownBy(() -> of("delegation.token.secret.key", "hunter2"))
+                .hasMessageStartingWith("delegation.token.secret.key=[hidden]")
                 .hasMessageNotContaining("hunter2");
     }
 

@@ -42,7 +42,7 @@ class ClusterConfigTest {
             controller.quorum.voters       | 1@a:9092        | a port of its own
             listeners                      | PLAINTEXT://a:0 | a port other than 0
             process.roles                  | leader          | expected broker, controller
-            listener.security.protocol.map | CONTROLLER:SSL  | SSL is not supported
+            listener.security.protocol.map | CONTROLLER:SSL  | requires a certificate
             broker.session.timeout.ms      | 600             | at most half
             """)
     void invalidSettingIsRefusedInOneLine(String key, String value, String remedy) {

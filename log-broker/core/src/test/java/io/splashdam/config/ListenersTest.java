@@ -160,19 +160,12 @@ class ListenersTest {
 
     @Test
     void unsupportedProtocolsAreRejected() {
-        String remedy = " is not supported yet; use PLAINTEXT on a trusted network";
-        for (String protocol : List.of("SSL", "SASL_PLAINTEXT", "SASL_SSL")) {
-            refused(
-                    "listeners=" + protocol + "://h:2: the protocol " + protocol + remedy,
-                    "listeners",
-                    "PLAINTEXT://h:1," + protocol + "://h:2");
-            refused(
-                    "listeners=PLAINTEXT_X://h:1: the protocol " + protocol + remedy,
-                    "listeners",
-                    "PLAINTEXT_X://h:1",
-                    "listener.security.protocol.map",
-                    "PLAINTEXT_X:" + protocol);
-        }
+        refused(
+                "listener.security.protocol.map=X:TLS: expected PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL for X",
+                "listeners",
+                "X://h:1",
+                "listener.security.protocol.map",
+                "X:TLS");
         refused(
                 "listeners=EXTERNAL://h:1: set its protocol in listener.security.protocol.map, or use PLAINTEXT://HOST:PORT",
                 "listeners",

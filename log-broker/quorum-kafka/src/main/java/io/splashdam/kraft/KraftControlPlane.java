@@ -90,8 +90,8 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public ClusterImage register() throws IOException {
         RaftNode raft = node.raft();
-        var channel = components.add(
-                new ControllerChannel("splashdam-heartbeat", raft::leader, cluster.sessionTimeoutMs() / 2));
+        var channel = components.add(new ControllerChannel(
+                "splashdam-heartbeat", raft::leader, cluster.sessionTimeoutMs() / 2, node.toControllers()));
         var request = Registration.request(config, raft.identity(), Uuid.randomUuid(), previousEpoch.read());
         long epoch = Registration.send(request, channel, node.waiting(), cluster.sessionTimeoutMs());
         previousEpoch.markRegistered(epoch);
@@ -116,8 +116,8 @@ final class KraftControlPlane implements ControlPlane {
         var heartbeats = components.add(new Heartbeats(lifecycle, channel, images::appliedOffset, this::onReplaced));
         heartbeats.sendNow();
         var unused = node.failure().thenRun(heartbeats::stop);
-        var isrChannel =
-                components.add(new ControllerChannel("splashdam-alter-partition", node.raft()::leader, ISR_TIMEOUT_MS));
+        var isrChannel = components.add(new ControllerChannel(
+                "splashdam-alter-partition", node.raft()::leader, ISR_TIMEOUT_MS, node.toControllers()));
         return new Session(
                 epoch,
                 images,

@@ -1,8 +1,10 @@
 package io.splashdam.kraft;
 
+import io.splashdam.access.AuditLog;
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ClusterConfig;
+import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
 import io.splashdam.failure.FailureText;
@@ -20,10 +22,13 @@ import io.splashdam.kraft.formation.Discovery;
 import io.splashdam.kraft.formation.Formation;
 import io.splashdam.kraft.formation.JoinRefusedException;
 import io.splashdam.kraft.formation.QuorumDirectory;
+import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Ports;
 import io.splashdam.log.disk.Disk;
+import io.splashdam.login.ClientSecurity;
+import io.splashdam.login.NodeAuthentication;
 import io.splashdam.observe.EventLine;
 import io.splashdam.shaded.kafka.common.utils.Time;
 import io.splashdam.shaded.kafka.controller.QuorumController;
@@ -55,6 +60,9 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private final ClusterConfig cluster;
     private final Waiting waiting;
     private final QuorumDirectory directory;
+    private final NodeAuthentication authentication;
+    private final ClientSecurity toControllers;
+    private final ClientSecurity toBrokers;
     private final RaftNode raft;
     private final ControllerChannel requests;
     private volatile boolean isClosed;
@@ -68,11 +76,18 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         directory = components.add(new QuorumDirectory(disk, config.nodeId()));
         try {
             directory.load();
-            var discovery = new Discovery(cluster, directory, clock, waiting);
+            authentication =
+                    components.add(new NodeAuthentication(new DynamicBrokerConfig(config), new AuditLog(clock), clock));
+            toControllers = authentication.client(cluster.controllerListenerName());
+            toBrokers = cluster.controllerListener() == null
+                    ? authentication.client(cluster.interBrokerListener())
+                    : toControllers;
+            var discovery = new Discovery(cluster, directory, clock, waiting, toControllers, toBrokers);
             ControllerListener listener = openListener(discovery);
             discovery.run();
-            raft = new RaftNode(cluster, directory, this::onFault, components);
-            requests = components.add(new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS));
+            raft = new RaftNode(cluster, directory, toControllers, this::onFault, components);
+            requests = components.add(
+                    new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS, toControllers));
             startController(listener);
             raft.start();
             awaitQuorum(discovery);
@@ -104,7 +119,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         var listener = new ControllerListener(discovery::status);
         ListenerConfig own = cluster.controllerListener();
         if (own != null) {
-            components.onClose(listener.open(own.bind()));
+            components.onClose(listener.open(own.bind(), authentication));
         }
         return listener;
     }
@@ -114,6 +129,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         if (own == null) {
             return;
         }
+        var users = new SecurityConverter();
+        raft.image()
+                .addListener(() ->
+                        authentication.updateUsers(users.convert(raft.image().get())));
         QuorumController controller = components.add(Controllers.builder(
                         config, raft.identity().requiredClusterId(), raft.client(), Time.SYSTEM, this::onFault)
                 .build());
@@ -125,6 +144,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         new SelfRegistration(
                         config.nodeId(),
                         own.advertised(),
+                        config.authentication().protocol(own.name()),
                         requests,
                         components.add(new TaskThread("splashdam-controller-registration")))
                 .send();
@@ -150,7 +170,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private void checkFirstJoin() throws IOException {
         while (true) {
             try {
-                Compatibility.check(raft.image().get(), config.nodeId(), cluster.interBrokerListener());
+                Compatibility.check(raft.image().get(), config, toBrokers);
                 return;
             } catch (JoinRefusedException e) {
                 close();
@@ -188,6 +208,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     /** Returns the channel for requests that are not urgent. */
     ControllerChannel requests() {
         return requests;
+    }
+
+    ClientSecurity toControllers() {
+        return toControllers;
     }
 
     Waiting waiting() {

@@ -7,6 +7,7 @@ import io.splashdam.broker.ControlPlane;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ListenerConfig;
+import io.splashdam.config.SecurityDirectory;
 import io.splashdam.log.disk.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,7 +84,7 @@ public final class LocalCluster implements AutoCloseable {
     public Broker start(int id, Map<String, String> further) {
         Map<String, String> settings = settings(id);
         settings.putAll(further);
-        BrokerConfig config = BrokerConfig.of(settings);
+        BrokerConfig config = BrokerConfig.of(SecurityDirectory.addTo(settings, directory(id)));
         try {
             var disk = new FileDisk(directory(id));
             ControlPlane controlPlane = new KraftFactory().open(config, disk, InstantSource.system(), closed);

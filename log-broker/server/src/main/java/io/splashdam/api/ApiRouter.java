@@ -100,6 +100,7 @@ public final class ApiRouter implements FrameHandler {
         route(14, SyncGroupRequestData.class, new SyncGroup(context));
         route(15, DescribeGroupsRequestData.class, new DescribeGroups(context));
         route(16, ListGroupsRequestData.class, new ListGroups(context));
+        route(17, ApiMessage.class, new UnexpectedSasl());
         route(18, ApiVersionsRequestData.class, new ApiVersions(context, apis));
         route(19, CreateTopicsRequestData.class, new CreateTopics(context));
         route(20, DeleteTopicsRequestData.class, new DeleteTopics(context));
@@ -114,6 +115,7 @@ public final class ApiRouter implements FrameHandler {
         route(32, DescribeConfigsRequestData.class, new DescribeConfigs(context));
         route(33, AlterConfigsRequestData.class, new AlterConfigs(context));
         route(35, DescribeLogDirsRequestData.class, new DescribeLogDirs(context));
+        route(36, ApiMessage.class, new UnexpectedSasl());
         route(37, CreatePartitionsRequestData.class, new CreatePartitions(context));
         route(42, DeleteGroupsRequestData.class, new DeleteGroups(context));
         route(43, ElectLeadersRequestData.class, new ElectLeaders(context));

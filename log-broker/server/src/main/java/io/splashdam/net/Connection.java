@@ -38,6 +38,12 @@ public final class Connection {
     private final InetAddress address;
     private volatile String principal = ANONYMOUS;
 
+    /** The limits that apply until the login, or null afterwards and on a listener without logins. */
+    private @Nullable PendingLogins logins;
+
+    /** Set by {@link #close}, so that frames that were received already are not processed while the socket closes. */
+    private volatile boolean isClosing;
+
     /** Bytes of requests that have no response yet. */
     private long heldBytes;
 
@@ -114,7 +120,8 @@ public final class Connection {
 
     /** Closes the connection at once and logs the reason. Responses that have not been written are dropped. */
     public void close(String reason) {
-        if (channel.isOpen()) {
+        if (channel.isOpen() && !isClosing) {
+            isClosing = true;
             socketListener.log().warn("closing connection " + peer + ": " + reason);
             channel.close();
         }
@@ -138,6 +145,31 @@ public final class Connection {
     /** Returns the client's identity, such as {@code User:alice}. It does not change after the login. Thread-safe. */
     public String principal() {
         return principal;
+    }
+
+    /** Returns whether the client still has to complete its TLS handshake or login. Must be called on the event loop. */
+    public boolean isAwaitingLogin() {
+        return logins != null;
+    }
+
+    /** Sets the client's identity, and lifts the limits that apply before the login. Must be called on the event loop. */
+    public void loggedIn(String identity) {
+        principal = identity;
+        endLogin();
+    }
+
+    void beginLogin(PendingLogins pending) {
+        logins = pending;
+        assembler.checkLengths(frameBytes -> pending.refusal(this, frameBytes));
+        pending.add(this);
+    }
+
+    private void endLogin() {
+        if (logins != null) {
+            logins.remove(this);
+            logins = null;
+            assembler.checkLengths(null);
+        }
     }
 
     /** Returns the object that the layer above has attached to this connection, or null. */
@@ -187,6 +219,7 @@ public final class Connection {
 
     void closed() {
         isClosed = true;
+        endLogin();
         assembler.close();
         PendingResponse response;
         while ((response = pendingResponses.poll()) != null) {
@@ -198,9 +231,9 @@ public final class Connection {
 
     /**
      * Stops reading, and closes the connection once all requests in flight have been answered and their responses
-     * written.
+     * written. Must be called on the event loop.
      */
-    void drain() {
+    public void drain() {
         isDraining = true;
         advance();
     }
@@ -323,6 +356,7 @@ public final class Connection {
 
     private boolean canProcess() {
         return !isClosed
+                && !isClosing
                 && !isDraining
                 && pauses.get() == 0
                 && pendingResponses.size() + unsentResponses < settings.maxFramesPerConnection()

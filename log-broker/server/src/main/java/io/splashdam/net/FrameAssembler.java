@@ -49,9 +49,23 @@ final class FrameAssembler {
 
     private @Nullable String violation;
 
+    private @Nullable LengthCheck lengthCheck;
+
+    /** Decides about a frame before memory is allocated for it. */
+    interface LengthCheck {
+        /** Returns why a frame of this size is not accepted, or null if it is. */
+        @Nullable
+        String refusal(int frameBytes);
+    }
+
     FrameAssembler(int maxFrameBytes, FrameBudget budget) {
         this.maxFrameBytes = maxFrameBytes;
         this.budget = budget;
+    }
+
+    /** Sets or removes an additional check of the following frames. */
+    void checkLengths(@Nullable LengthCheck check) {
+        lengthCheck = check;
     }
 
     /** Returns the buffer to receive into: the missing part of the current frame, or a new chunk. */
@@ -149,7 +163,8 @@ final class FrameAssembler {
                     + " (socket.request.max.bytes)";
             return false;
         }
-        return true;
+        violation = lengthCheck == null ? null : lengthCheck.refusal(length);
+        return violation == null;
     }
 
     private ByteBuf extractFrame(ByteBuf source) {

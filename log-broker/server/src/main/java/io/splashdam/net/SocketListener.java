@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts connections on one address and runs their event loops. Uses epoll where it is available, and NIO elsewhere.
@@ -39,6 +40,7 @@ public final class SocketListener implements AutoCloseable {
     private final ListenerSettings settings;
     private final SharedLimits limits;
     private final FrameHandler handler;
+    private final @Nullable PendingLogins logins;
     private final RateLimitedLog log = new RateLimitedLog();
     private final DescriptorReserve reserve = DescriptorReserve.ofProcess();
     private final EventLoopGroup loops;
@@ -67,6 +69,7 @@ public final class SocketListener implements AutoCloseable {
         this.settings = settings;
         this.limits = limits;
         this.handler = handler;
+        this.logins = handler instanceof SecuredHandler secured ? new PendingLogins(secured.loginLimits()) : null;
         this.tickMs = Math.max(10, Math.min(SECOND_MS, Math.min(settings.idleMs(), settings.receiveTimeoutMs()) / 4));
         this.loops = new MultiThreadIoEventLoopGroup(
                 settings.networkThreads(),
@@ -235,8 +238,14 @@ public final class SocketListener implements AutoCloseable {
         }
         channels.add(channel);
         FrameAssembler assembler = new FrameAssembler(settings.maxFrameBytes(), limits.budget());
-        channel.config().setRecvByteBufAllocator(new ReceiveBuffers(assembler));
-        channel.pipeline().addLast(new ConnectionHandler(this, new Connection(channel, this, assembler)));
+        Connection connection = new Connection(channel, this, assembler);
+        boolean hasTls =
+                handler instanceof SecuredHandler secured && TlsTransport.install(channel, connection, secured);
+        if (!hasTls) {
+            // Only bytes that are not encrypted can be received directly into their frame.
+            channel.config().setRecvByteBufAllocator(new ReceiveBuffers(assembler));
+        }
+        channel.pipeline().addLast(new ConnectionHandler(this, connection));
     }
 
     // Only one event loop sweeps.
@@ -258,6 +267,9 @@ public final class SocketListener implements AutoCloseable {
 
     void opened(Connection connection) {
         connections.add(connection);
+        if (logins != null) {
+            connection.beginLogin(logins);
+        }
         handler.onOpen(connection);
         if (isClosing) {
             connection.drain();

@@ -11,6 +11,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.splashdam.broker.Authentication;
 import io.splashdam.broker.Peers;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
@@ -21,6 +22,8 @@ import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ReplicationConfig;
 import io.splashdam.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.follower.LeaderConnection;
+import io.splashdam.login.ClientSecurity;
+import io.splashdam.login.NodeAuthentication;
 import io.splashdam.net.Buffers;
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnResponseData;
 import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersResponseData;
@@ -44,6 +47,7 @@ public final class NetworkPeers implements Peers {
     private final int nodeId;
     private final ReplicationConfig replication;
     private final String listener;
+    private final ClientSecurity security;
     private final Supplier<ClusterImage> image;
     private final EventLoopGroup loops;
     private final Bootstrap bootstrap;
@@ -59,12 +63,21 @@ public final class NetworkPeers implements Peers {
     /** Provides the implementation to the broker. */
     public static final class Provider implements Peers.Factory {
         @Override
-        public Peers open(BrokerConfig config, String listener, Supplier<ClusterImage> image) {
-            return new NetworkPeers(config, listener, image);
+        public Peers open(
+                BrokerConfig config, String listener, Supplier<ClusterImage> image, Authentication authentication)
+                throws IOException {
+            return new NetworkPeers(
+                    config,
+                    listener,
+                    image,
+                    config.authentication().isEnabled()
+                            ? ((NodeAuthentication) authentication).client(listener)
+                            : ClientSecurity.PLAINTEXT);
         }
     }
 
-    private NetworkPeers(BrokerConfig config, String listener, Supplier<ClusterImage> image) {
+    private NetworkPeers(BrokerConfig config, String listener, Supplier<ClusterImage> image, ClientSecurity security) {
+        this.security = security;
         this.nodeId = config.nodeId();
         this.replication = config.replication();
         this.listener = listener;
@@ -126,7 +139,8 @@ public final class NetworkPeers implements Peers {
     private PeerConnection connect(int brokerId) {
         BrokerImage broker = image.get().broker(brokerId);
         Node address = broker == null ? null : broker.listeners().get(listener);
-        PeerConnection connection = new PeerConnection(loops.next(), "broker-" + nodeId, () -> isOnline(broker));
+        PeerConnection connection =
+                new PeerConnection(loops.next(), "broker-" + nodeId, security, () -> isOnline(broker));
         if (address == null) {
             connection.close("the broker has no listener " + listener + "; check inter.broker.listener.name");
         } else {

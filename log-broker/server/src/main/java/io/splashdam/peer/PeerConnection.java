@@ -9,6 +9,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.splashdam.failure.FailureText;
+import io.splashdam.login.ClientLogin;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.net.Buffers;
 import io.splashdam.shaded.kafka.common.message.ApiMessageType;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
@@ -18,7 +21,9 @@ import io.splashdam.shaded.kafka.common.message.ResponseHeaderData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
 import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
+import io.splashdam.tls.TlsContexts;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,7 +36,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a broker. It negotiates the versions, and matches responses with requests by their order. After any
+ * One connection to a broker. It negotiates the versions, logs in, and matches responses with requests by their order. After any
  * failure it is closed for good. Any thread may call it; its event loop owns the state and runs the callbacks.
  */
 // Futures are ignored, because Netty reports failures to the pipeline.
@@ -43,6 +48,7 @@ final class PeerConnection {
 
     private final EventLoop loop;
     private final String clientId;
+    private final ClientSecurity security;
     private final BooleanSupplier isPeerOnline;
     private final Deque<Request> unsent = new ArrayDeque<>();
     private final Deque<Sent> inFlight = new ArrayDeque<>();
@@ -51,6 +57,8 @@ final class PeerConnection {
     private volatile @Nullable String failure;
     private int nextCorrelationId;
     private long silentMs;
+    private boolean isLoggingIn;
+    private long nextLoginNs = System.nanoTime();
 
     /**
      * A request. Exactly one of its callbacks is called.
@@ -66,7 +74,8 @@ final class PeerConnection {
     private record Sent(Request request, short version, int correlationId) {}
 
     /** @param isPeerOnline ends the wait for a silent broker as soon as the controller has fenced it */
-    PeerConnection(EventLoop loop, String clientId, BooleanSupplier isPeerOnline) {
+    PeerConnection(EventLoop loop, String clientId, ClientSecurity security, BooleanSupplier isPeerOnline) {
+        this.security = security;
         this.loop = loop;
         this.clientId = clientId;
         this.isPeerOnline = isPeerOnline;
@@ -91,6 +100,12 @@ final class PeerConnection {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel opened) {
+                        TlsContexts tls = security.tls();
+                        if (tls != null) {
+                            opened.pipeline()
+                                    .addLast(tls.client()
+                                            .newHandler(opened.alloc(), address.getHostString(), address.getPort()));
+                        }
                         opened.pipeline()
                                 .addLast(
                                         new LengthFieldBasedFrameDecoder(
@@ -131,7 +146,7 @@ final class PeerConnection {
             return;
         }
         ApiVersionsResponseData known = versions;
-        while (known != null && !unsent.isEmpty()) {
+        while (known != null && !unsent.isEmpty() && ensureLogin()) {
             Request request = unsent.remove();
             ApiVersionsResponseData.ApiVersion range =
                     known.apiKeys().find(request.body().apiKey());
@@ -142,6 +157,41 @@ final class PeerConnection {
             } else {
                 write(request, (short) Math.min(range.maxVersion(), request.maxVersion()));
             }
+        }
+    }
+
+    /** Returns whether requests may be sent. Begins a login if there is none, or if its session expires soon (KIP-368). */
+    private boolean ensureLogin() {
+        ClientLogin login = isLoggingIn || System.nanoTime() - nextLoginNs < 0 ? null : security.newLogin();
+        if (login != null) {
+            isLoggingIn = true;
+            sendLogin(login, login.first());
+        }
+        return !isLoggingIn;
+    }
+
+    private void sendLogin(ClientLogin login, ApiMessage request) {
+        write(
+                new Request(
+                        request,
+                        ClientLogin.VERSION,
+                        (response, frame) -> continueLogin(login, response),
+                        reason -> {}),
+                ClientLogin.VERSION);
+    }
+
+    private void continueLogin(ClientLogin login, ApiMessage response) {
+        try {
+            ApiMessage next = login.next(response);
+            if (next != null) {
+                sendLogin(login, next);
+                return;
+            }
+            isLoggingIn = false;
+            nextLoginNs = System.nanoTime() + login.validForNs();
+            drain();
+        } catch (ProtocolException e) {
+            fail(FailureText.of(e));
         }
     }
 

@@ -13,6 +13,9 @@ import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
 import io.splashdam.config.NetworkConfig;
 import io.splashdam.config.NetworkConfig.Limits;
+import io.splashdam.config.SecurityProtocol;
+import io.splashdam.login.NodeAuthentication;
+import io.splashdam.net.FrameHandler;
 import io.splashdam.net.ListenerSettings;
 import io.splashdam.net.SharedLimits;
 import io.splashdam.observe.EventLine;
@@ -43,7 +46,11 @@ public final class KafkaListeners implements ListenerFactory {
         var node = new AtomicReference<>(node(broker, listener, port));
         ApiRouter router = new ApiRouter(context(broker, common, listener.name(), node), watch(broker));
         NetworkConfig network = broker.config().network();
-        var opened = io.splashdam.net.SocketListener.start(host, port, settings(network), common.limits(), router);
+        SecurityProtocol protocol = broker.config().authentication().protocol(listener.name());
+        FrameHandler handler = protocol == SecurityProtocol.PLAINTEXT
+                ? router
+                : ((NodeAuthentication) broker.authentication()).protect(listener.bind(), router);
+        var opened = io.splashdam.net.SocketListener.start(host, port, settings(network), common.limits(), handler);
         int boundPort = opened.address().getPort();
         Node advertised = node(broker, listener, boundPort);
         node.set(advertised);
@@ -61,6 +68,7 @@ public final class KafkaListeners implements ListenerFactory {
                 .with("listener", listener.name())
                 .with("kafka", shownHost + ":" + boundPort)
                 .with("advertised", advertised.host() + ":" + advertised.port())
+                .with("protocol", protocol)
                 .toString());
         return new Listening(opened, router, () -> broker.metrics().remove(metrics), shownHost, boundPort);
     }

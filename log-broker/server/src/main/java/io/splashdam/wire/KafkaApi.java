@@ -42,6 +42,8 @@ import io.splashdam.shaded.kafka.common.message.OffsetFetchRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
 import io.splashdam.shaded.kafka.common.message.ProduceRequestData;
 import io.splashdam.shaded.kafka.common.message.RemoveRaftVoterRequestData;
+import io.splashdam.shaded.kafka.common.message.SaslAuthenticateRequestData;
+import io.splashdam.shaded.kafka.common.message.SaslHandshakeRequestData;
 import io.splashdam.shaded.kafka.common.message.SyncGroupRequestData;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData;
 import io.splashdam.shaded.kafka.common.message.UnregisterBrokerRequestData;
@@ -72,6 +74,7 @@ enum KafkaApi {
     SYNC_GROUP(14, 0, 5, 4),
     DESCRIBE_GROUPS(15, 0, 6, 5),
     LIST_GROUPS(16, 0, 5, 3),
+    SASL_HANDSHAKE(17, 0, 1, Short.MAX_VALUE),
     API_VERSIONS(18, 0, 5, 3),
     CREATE_TOPICS(19, 2, 7, 5),
     DELETE_TOPICS(20, 1, 6, 4),
@@ -86,6 +89,7 @@ enum KafkaApi {
     DESCRIBE_CONFIGS(32, 1, 4, 4),
     ALTER_CONFIGS(33, 0, 2, 2),
     DESCRIBE_LOG_DIRS(35, 1, 5, 2),
+    SASL_AUTHENTICATE(36, 0, 2, 2),
     CREATE_PARTITIONS(37, 0, 3, 2),
     DELETE_GROUPS(42, 0, 3, 2),
     ELECT_LEADERS(43, 0, 2, 2),
@@ -205,6 +209,8 @@ enum KafkaApi {
             case SYNC_GROUP -> new SyncGroupRequestData();
             case DESCRIBE_GROUPS -> new DescribeGroupsRequestData();
             case LIST_GROUPS -> new ListGroupsRequestData();
+            case SASL_HANDSHAKE -> new SaslHandshakeRequestData();
+            case SASL_AUTHENTICATE -> new SaslAuthenticateRequestData();
             case API_VERSIONS -> new ApiVersionsRequestData();
             case CREATE_TOPICS -> new CreateTopicsRequestData();
             case DELETE_TOPICS -> new DeleteTopicsRequestData();

@@ -30,7 +30,7 @@ final class KafkaTool {
         return ForeignProgram.run(lines, command);
     }
 
-    private static List<String> java() {
+    static List<String> java() {
         return new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",

@@ -47,7 +47,7 @@ class PythonKafkaTest {
      * Returns a Python interpreter that can import the module. Linux distributions install modules for their own
      * interpreter, which need not be the first in the path.
      */
-    private static String pythonWith(String module) throws Exception {
+    static String pythonWith(String module) throws Exception {
         for (String python : new String[] {"python3", "/usr/bin/python3"}) {
             if (ForeignProgram.isThere(python, "-c", "import " + module)) {
                 return python;

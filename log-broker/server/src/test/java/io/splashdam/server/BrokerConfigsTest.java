@@ -173,7 +173,7 @@ class BrokerConfigsTest {
         for (String[] refused : new String[][] {
             {"listeners", "PLAINTEXT://127.0.0.1:1", "listeners are opened when the broker starts"},
             {"num.io.threads", "8", "handled by the network threads"},
-            {"ssl.keystore.password", "hunter2", "only PLAINTEXT listeners"},
+            {"ssl.keystore.password", "hunter2", "with the prefix of a listener"},
         }) {
             assertThatThrownBy(alteration(broker, OpType.SET, refused[0], refused[1])::get)
                     .hasMessageContaining("cannot change while the broker runs")

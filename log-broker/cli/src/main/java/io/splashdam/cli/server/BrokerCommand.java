@@ -101,7 +101,7 @@ public final class BrokerCommand implements Callable<Integer> {
         try (Broker broker = start(config, data, controlPlane)) {
             List<Listener> listeners = listen(broker, config);
             for (ListenerConfig listener : config.network().listeners()) {
-                warnIfExposed("listeners", listener.bind());
+                warnIfExposed(config, listener);
             }
             Endpoint consoleAt = config.console().listen();
             if (consoleAt != null) {
@@ -203,7 +203,7 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     /**
-     * Prints a warning if other machines can reach the port, because there is no authentication yet: they could read,
+     * Prints a warning if other machines can reach the port, which has no authentication: they could read,
      * write and delete all records.
      */
     private void warnIfExposed(String setting, Endpoint endpoint) {
@@ -211,14 +211,20 @@ public final class BrokerCommand implements Callable<Integer> {
             terminal.err()
                     .println("warning: " + setting + "=" + endpoint
                             + " is reachable from other machines without authentication;"
-                            + " listen on 127.0.0.1, or restrict access with a firewall");
+                            + " run `splashdam secure`, listen on 127.0.0.1, or restrict access with a firewall");
+        }
+    }
+
+    private void warnIfExposed(BrokerConfig config, ListenerConfig listener) {
+        if (!config.authentication().requiresLogin(listener.name())) {
+            warnIfExposed("listeners", listener.bind());
         }
     }
 
     private void warnIfControllerIsExposed(BrokerConfig config) {
         ListenerConfig listener = controllerListener(config);
         if (listener != null) {
-            warnIfExposed("listeners", listener.bind());
+            warnIfExposed(config, listener);
         }
     }
 

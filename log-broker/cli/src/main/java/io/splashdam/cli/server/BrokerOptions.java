@@ -125,7 +125,7 @@ final class BrokerOptions {
                 sources.flag("node.id", String.valueOf(nodeId), "--node-id");
             }
             addClusterFlags(sources);
-            return sources.load();
+            return sources.securityOfDataDirectory(Path.of(DEFAULT_DATA)).load();
         } catch (ConfigException e) {
             if (e.count() == 1) {
                 throw CommandFailure.usage(e.getMessage(), "");

@@ -21,12 +21,13 @@ public final class ConnectOptions {
 
     private static final String DEFAULT_BOOTSTRAP = "localhost:9092";
     private static final String BOOTSTRAP_VARIABLE = "SPLASHDAM_BOOTSTRAP";
+    private static final String CONFIG_VARIABLE = "SPLASHDAM_COMMAND_CONFIG";
 
     @Option(
             names = {"--bootstrap-server", "--bootstrap", "-b"},
             paramLabel = "HOST:PORT",
             description = "Addresses of one or more brokers, separated by commas"
-                    + " (default: that of the profile, else SPLASHDAM_BOOTSTRAP, else localhost:9092).")
+                    + " (default: that of the file or profile, else SPLASHDAM_BOOTSTRAP, else localhost:9092).")
     private @Nullable String bootstrap;
 
     @Option(
@@ -46,7 +47,8 @@ public final class ConnectOptions {
     @Option(
             names = {"--command-config", "--producer.config", "--consumer.config"},
             paramLabel = "FILE",
-            description = "Properties file with settings of the Kafka client; overrides the profile.")
+            description = "Properties file with settings of the Kafka client; overrides the profile"
+                    + " (default without a profile: SPLASHDAM_COMMAND_CONFIG).")
     private @Nullable Path configFile;
 
     @Option(
@@ -55,7 +57,7 @@ public final class ConnectOptions {
             description = "One setting of the Kafka client; overrides the file.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
-    private @Nullable Map<String, String> profileSettings;
+    private @Nullable Map<String, String> storedSettings;
 
     /**
      * Returns options with a fixed address, for commands that have their own flags for it.
@@ -69,33 +71,47 @@ public final class ConnectOptions {
         return options;
     }
 
+    /** Sets the file with settings of the Kafka client, and returns these options. Null selects the default. */
+    public ConnectOptions withFile(@Nullable Path file) {
+        configFile = file;
+        return this;
+    }
+
     /** Sets the address, for commands that accept it as a parameter instead of a flag. */
     public void bootstrap(String address) {
         bootstrap = address;
     }
 
     /**
-     * Returns the addresses of the brokers, separated by commas. Takes them from the command line, the profile, the
+     * Returns the addresses of the brokers, separated by commas. Takes them from the command line, the file, the profile, the
      * environment or the default, in this order.
      */
     public String bootstrap() {
-        String fromProfile = profileSettings().get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);
+        String stored = storedSettings().get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);
         if (bootstrap != null) {
             return bootstrap;
         }
-        if (fromProfile != null) {
-            return fromProfile;
+        if (stored != null) {
+            return stored;
         }
         String fromEnvironment = System.getenv(BOOTSTRAP_VARIABLE);
         return fromEnvironment == null || fromEnvironment.isBlank() ? DEFAULT_BOOTSTRAP : fromEnvironment;
     }
 
-    private Map<String, String> profileSettings() {
-        if (profileSettings == null) {
+    /** Returns the settings of the profile and the file. They are read once, because the file may be a pipe. */
+    private Map<String, String> storedSettings() {
+        if (storedSettings == null) {
             boolean isNamed = profile != null && !profile.isEmpty();
-            profileSettings = isNamed ? Profiles.read(profilesPath()).named(String.valueOf(profile)) : Map.of();
+            Map<String, String> stored = new LinkedHashMap<>(
+                    isNamed ? Profiles.read(profilesPath()).named(String.valueOf(profile)) : Map.of());
+            String byDefault = isNamed ? "" : System.getenv().getOrDefault(CONFIG_VARIABLE, "");
+            if (configFile != null || !byDefault.isEmpty()) {
+                load(configFile != null ? configFile : Path.of(byDefault))
+                        .forEach((key, value) -> stored.put((String) key, (String) value));
+            }
+            storedSettings = stored;
         }
-        return profileSettings;
+        return storedSettings;
     }
 
     private Path profilesPath() {
@@ -110,10 +126,7 @@ public final class ConnectOptions {
      */
     public Map<String, Object> clientConfig(Map<String, Object> defaults) {
         var config = new LinkedHashMap<String, Object>(defaults);
-        config.putAll(profileSettings());
-        if (configFile != null) {
-            load(configFile).forEach((key, value) -> config.put((String) key, value));
-        }
+        config.putAll(storedSettings());
         config.putAll(properties);
         config.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap());
         return config;
@@ -160,7 +173,7 @@ public final class ConnectOptions {
     }
 
     /** Returns why no connection to this address is possible, or an empty string if it is. */
-    private static String connectionProblem(String address) {
+    private String connectionProblem(String address) {
         int colon = address.lastIndexOf(':');
         int port = colon < 0 ? -1 : portOf(address.substring(colon + 1));
         if (colon < 1 || port < 1 || port > 65_535) {
@@ -173,6 +186,13 @@ public final class ConnectOptions {
         }
         try (var socket = new Socket()) {
             socket.connect(target, CONNECT_TIMEOUT_MS);
+            if (!clientConfig(Map.of()).containsKey(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
+                    && TlsProbe.isAnsweredWithAlert(socket)) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the broker at " + address + " requires TLS",
+                        "add --command-config with a client.properties, such as the one in DIR/security");
+            }
             return "";
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

@@ -71,7 +71,9 @@ public final class KafkaFailures {
     }
 
     private static ExitCode exitCode(Throwable cause) {
-        if (cause instanceof UnsupportedVersionException) {
+        if (cause instanceof UnsupportedVersionException
+                || cause instanceof AuthenticationException
+                || cause instanceof AuthorizationException) {
             return ExitCode.FAILED;
         }
         if (cause instanceof UnknownTopicOrPartitionException

@@ -156,13 +156,13 @@ class BrokerCommandTest {
 
     @Test
     void allInvalidSettingsAreReportedOnALineEach() {
-        assertThat(run("--set", "num.partitions=many", "--set", "sasl.enabled.mechanisms=PLAIN", "--set", "x=1"))
+        assertThat(run("--set", "num.partitions=many", "--set", "security.providers=Mine", "--set", "x=1"))
                 .isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8).lines())
                 .hasSize(4)
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("error: num.partitions=many (from --set): "),
-                        line -> assertThat(line).startsWith("error: sasl.enabled.mechanisms=PLAIN (from --set): "),
+                        line -> assertThat(line).startsWith("error: security.providers=Mine (from --set): "),
                         line -> assertThat(line).startsWith("error: x=1 (from --set): "),
                         line -> assertThat(line).contains("3 settings cannot be used"));
     }

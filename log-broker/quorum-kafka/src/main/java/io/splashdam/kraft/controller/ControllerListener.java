@@ -2,6 +2,7 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.config.Endpoint;
 import io.splashdam.kraft.formation.NodeStatus;
+import io.splashdam.login.NodeAuthentication;
 import io.splashdam.net.Connection;
 import io.splashdam.net.Frame;
 import io.splashdam.net.FrameHandler;
@@ -36,10 +37,14 @@ public final class ControllerListener implements FrameHandler {
     }
 
     /** Binds the port, and returns the action that closes it. */
-    public AutoCloseable open(Endpoint address) throws IOException {
+    public AutoCloseable open(Endpoint address, NodeAuthentication authentication) throws IOException {
         ListenerSettings settings = ListenerSettings.defaults(1, MEMORY_BYTES);
-        SocketListener socket =
-                SocketListener.start(address.host(), address.port(), settings, new SharedLimits(settings), this);
+        SocketListener socket = SocketListener.start(
+                address.host(),
+                address.port(),
+                settings,
+                new SharedLimits(settings),
+                authentication.protect(address, this));
         return socket::abort;
     }
 
@@ -56,7 +61,7 @@ public final class ControllerListener implements FrameHandler {
         ByteBuffer bytes = copy(frame);
         RequestHeader header = RequestHeader.parse(bytes);
         if (header.apiKey() == ApiKeys.API_VERSIONS) {
-            send(connection.expectResponse(), apiVersions(header));
+            send(connection.expectResponse(), apiVersions(header, connection));
         } else if (ControllerApis.keys().contains(header.apiKey())) {
             handle(Request.parse(connection, header, bytes, false), connection.expectResponse());
         } else {
@@ -74,9 +79,12 @@ public final class ControllerListener implements FrameHandler {
         }
     }
 
-    private ByteBuffer apiVersions(RequestHeader header) {
+    private ByteBuffer apiVersions(RequestHeader header, Connection connection) {
         ControllerApis controller = apis;
-        return ControllerVersions.respond(header, status.get(), controller == null ? null : controller.raft());
+        return ControllerVersions.respond(
+                header,
+                connection.isAwaitingLogin() ? null : status.get(),
+                controller == null ? null : controller.raft());
     }
 
     private void handle(Request request, PendingResponse pending) {

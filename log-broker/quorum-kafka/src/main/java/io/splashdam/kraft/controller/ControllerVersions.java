@@ -14,6 +14,7 @@ import io.splashdam.shaded.kafka.image.MetadataImage;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +32,13 @@ final class ControllerVersions {
     /**
      * Returns the encoded response.
      *
+     * @param status null if the client has not logged in yet
      * @param raft null while the node does not belong to a cluster
      */
-    static ByteBuffer respond(RequestHeader header, NodeStatus status, @Nullable RaftNode raft) {
+    static ByteBuffer respond(RequestHeader header, @Nullable NodeStatus status, @Nullable RaftNode raft) {
         var versions = new ApiVersionsResponseData.ApiVersionCollection();
-        versions.add(ApiVersionsResponse.toApiVersion(ApiKeys.API_VERSIONS));
+        Stream.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE)
+                .forEach(key -> versions.add(ApiVersionsResponse.toApiVersion(key)));
         ControllerApis.keys().forEach(key -> key.toApiVersion(false).ifPresent(versions::add));
         if (!header.isApiVersionSupported()) {
             var oldest = new RequestHeader(ApiKeys.API_VERSIONS, (short) 0, header.clientId(), header.correlationId());
@@ -61,7 +64,7 @@ final class ControllerVersions {
                 .setAlterFeatureLevel0(header.apiVersion() < FIRST_WITH_LEVEL_0)
                 .build()
                 .data();
-        if (header.apiVersion() >= FIRST_WITH_TAGS) {
+        if (status != null && header.apiVersion() >= FIRST_WITH_TAGS) {
             response.unknownTaggedFields().add(status.toField());
         }
         return ResponseBytes.of(header, response);

@@ -1,6 +1,7 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.config.Endpoint;
+import io.splashdam.config.SecurityProtocol;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.ControllerChannel;
@@ -9,7 +10,6 @@ import io.splashdam.shaded.kafka.common.message.ControllerRegistrationRequestDat
 import io.splashdam.shaded.kafka.common.message.ControllerRegistrationResponseData;
 import io.splashdam.shaded.kafka.common.protocol.Errors;
 import io.splashdam.shaded.kafka.common.requests.ControllerRegistrationRequest;
-import io.splashdam.shaded.kafka.common.security.auth.SecurityProtocol;
 
 /** Registers the address and the features of this controller (KIP-919). Features can only be changed when all have done so. */
 public final class SelfRegistration {
@@ -20,7 +20,8 @@ public final class SelfRegistration {
     private final TaskThread thread;
 
     /** Prepares the registration of a controller with this advertised address. */
-    public SelfRegistration(int nodeId, Endpoint address, ControllerChannel channel, TaskThread thread) {
+    public SelfRegistration(
+            int nodeId, Endpoint address, SecurityProtocol protocol, ControllerChannel channel, TaskThread thread) {
         this.channel = channel;
         this.thread = thread;
         request.setControllerId(nodeId).setIncarnationId(Uuid.randomUuid());
@@ -29,7 +30,7 @@ public final class SelfRegistration {
                         .setName(address.name())
                         .setHost(address.host())
                         .setPort(address.port())
-                        .setSecurityProtocol(SecurityProtocol.PLAINTEXT.id));
+                        .setSecurityProtocol(protocol.id()));
         FeatureLevels.ofController()
                 .forEach((name, range) -> request.features()
                         .add(new ControllerRegistrationRequestData.Feature()

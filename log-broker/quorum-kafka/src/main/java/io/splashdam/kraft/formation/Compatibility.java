@@ -1,21 +1,24 @@
 package io.splashdam.kraft.formation;
 
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.Endpoint;
+import io.splashdam.config.ListenerConfig;
 import io.splashdam.failure.FailureText;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.common.Node;
 import io.splashdam.shaded.kafka.common.config.ConfigResource;
 import io.splashdam.shaded.kafka.common.message.ListGroupsRequestData;
 import io.splashdam.shaded.kafka.common.message.ListGroupsResponseData;
 import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.security.auth.SecurityProtocol;
 import io.splashdam.shaded.kafka.image.MetadataImage;
 import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
 import io.splashdam.shaded.kafka.metadata.VersionRange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 
 /** Refuses a cluster that uses what this broker does not support. */
@@ -37,17 +40,18 @@ public final class Compatibility {
     }
 
     /** Checks the metadata and the groups of a cluster that a broker joins for the first time. */
-    public static void check(MetadataImage image, int nodeId, String listener) throws IOException {
+    public static void check(MetadataImage image, BrokerConfig config, ClientSecurity toBrokers) throws IOException {
         checkTopicsAndAcls(image);
+        String listener = Objects.requireNonNull(config.cluster()).interBrokerListener();
         List<BrokerRegistration> brokers = image.cluster().brokers().values().stream()
-                .filter(broker -> broker.id() != nodeId && !broker.fenced())
+                .filter(broker -> broker.id() != config.nodeId() && !broker.fenced())
                 .toList();
         for (BrokerRegistration broker : brokers) {
-            checkListeners(broker, listener);
+            checkListeners(broker, listener, config);
         }
         if (FeatureLevels.allowsOtherGroups(image.features().finalizedVersions())) {
             for (BrokerRegistration broker : brokers) {
-                checkGroups(broker.node(listener).orElseThrow(), listener);
+                checkGroups(broker.node(listener).orElseThrow(), listener, toBrokers);
             }
         }
     }
@@ -67,12 +71,15 @@ public final class Compatibility {
         }
     }
 
-    private static void checkListeners(BrokerRegistration broker, String listener) throws JoinRefusedException {
-        for (var endpoint : broker.listeners().values()) {
-            if (endpoint.securityProtocol() != SecurityProtocol.PLAINTEXT) {
-                throw new JoinRefusedException("the listener " + endpoint.listener() + " of broker " + broker.id()
-                        + " uses " + endpoint.securityProtocol()
-                        + ", which is not supported yet: join a cluster that has only PLAINTEXT listeners");
+    private static void checkListeners(BrokerRegistration broker, String listener, BrokerConfig config)
+            throws JoinRefusedException {
+        for (ListenerConfig own : config.network().listeners()) {
+            var other = broker.listeners().get(own.name());
+            var protocol = config.authentication().protocol(own.name());
+            if (other != null && other.securityProtocol().id != protocol.id()) {
+                throw new JoinRefusedException(
+                        "the listener " + own.name() + " uses " + protocol + " here, but " + other.securityProtocol()
+                                + " on broker " + broker.id() + ": use the same listener.security.protocol.map");
             }
         }
         if (!broker.listeners().containsKey(listener)) {
@@ -84,11 +91,11 @@ public final class Compatibility {
     }
 
     /** Kafka enables these groups by default, so only the brokers can tell whether they are in use. */
-    private static void checkGroups(Node broker, String listener) throws IOException {
+    private static void checkGroups(Node broker, String listener, ClientSecurity security) throws IOException {
         var request = new ListGroupsRequestData().setTypesFilter(List.of("share", "streams"));
         var address = new Endpoint(listener, broker.host(), broker.port());
         ListGroupsResponseData response;
-        try (var connection = new BlockingConnection(address)) {
+        try (var connection = new BlockingConnection(address, security)) {
             response = (ListGroupsResponseData) connection.send(request, LIST_GROUPS_VERSION);
         } catch (IOException e) {
             throw new IOException(

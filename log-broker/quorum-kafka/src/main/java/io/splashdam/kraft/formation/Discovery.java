@@ -5,20 +5,27 @@ import io.splashdam.config.Endpoint;
 import io.splashdam.failure.FailureText;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.common.Uuid;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks other nodes until this node knows its cluster, and stores the result. Nothing is stored if the node is refused. */
 public final class Discovery {
+    private static final Logger log = LoggerFactory.getLogger(Discovery.class);
+
     /** A running node fetches metadata twice a second. One that has not done so for this long has stopped. */
     private static final long SILENCE_MS = 2_000;
 
@@ -31,14 +38,25 @@ public final class Discovery {
     private final QuorumDirectory directory;
     private final InstantSource clock;
     private final Waiting waiting;
+    private final ClientSecurity toControllers;
+    private final ClientSecurity toBrokers;
+    private final Map<Integer, String> loggedProblems = new HashMap<>();
     private int closedHandshakes;
 
     /** Creates the discovery of one start. */
-    public Discovery(ClusterConfig config, QuorumDirectory directory, InstantSource clock, Waiting waiting) {
+    public Discovery(
+            ClusterConfig config,
+            QuorumDirectory directory,
+            InstantSource clock,
+            Waiting waiting,
+            ClientSecurity toControllers,
+            ClientSecurity toBrokers) {
         this.config = config;
         this.directory = directory;
         this.clock = clock;
         this.waiting = waiting;
+        this.toControllers = toControllers;
+        this.toBrokers = toBrokers;
     }
 
     /** Returns the status of this node. Any thread may call it. */
@@ -87,8 +105,11 @@ public final class Discovery {
         Map<Integer, NodeStatus> answers = new TreeMap<>();
         for (Map.Entry<Integer, Endpoint> voter : otherVoters().entrySet()) {
             NodeStatus status;
-            try (var connection = new BlockingConnection(voter.getValue())) {
+            try (var connection = new BlockingConnection(voter.getValue(), toControllers)) {
                 status = NodeStatus.of(connection.versions());
+            } catch (ProtocolException | EOFException e) {
+                warn(voter.getKey(), FailureText.of(e));
+                continue;
             } catch (IOException notRunning) {
                 continue;
             }
@@ -102,6 +123,13 @@ public final class Discovery {
             }
         }
         return answers;
+    }
+
+    /** The node keeps waiting, because the other voter may be the one with the wrong settings. */
+    private void warn(int voter, String problem) {
+        if (!problem.equals(loggedProblems.put(voter, problem))) {
+            log.warn("Cannot talk to node {}, because {}. Give all nodes the same security settings.", voter, problem);
+        }
     }
 
     private void joinAsBroker() throws IOException {
@@ -158,7 +186,7 @@ public final class Discovery {
             List<String> failures = new ArrayList<>();
             for (Endpoint address : addresses) {
                 try {
-                    return QuorumView.fetch(address);
+                    return QuorumView.fetch(address, toControllers, toBrokers);
                 } catch (IOException e) {
                     refuseIfPermanent(address, e);
                     failures.add(address.address() + ": " + FailureText.of(e));
@@ -174,7 +202,8 @@ public final class Discovery {
         }
         if (failure instanceof ProtocolException || closedHandshakes > MAX_CLOSED_HANDSHAKES) {
             throw new JoinRefusedException("cannot join " + address.address() + ", because " + failure.getMessage()
-                    + ": use a PLAINTEXT listener of a Splashdam cluster, or of Apache Kafka 3.9 or newer with KRaft");
+                    + ": use a node of a Splashdam cluster, or of Apache Kafka 3.9 or newer with KRaft,"
+                    + " and give this node the security settings of the others");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.splashdam.kraft.formation;
 
 import io.splashdam.config.Endpoint;
 import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.clients.admin.EndpointType;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.internals.Topic;
@@ -46,9 +47,10 @@ record QuorumView(
      *
      * @throws ProtocolException if the address does not lead to a cluster that can be joined
      */
-    static QuorumView fetch(Endpoint address) throws IOException {
-        Endpoint leader = findLeader(address);
-        try (var connection = new BlockingConnection(leader)) {
+    static QuorumView fetch(Endpoint address, ClientSecurity toControllers, ClientSecurity toBrokers)
+            throws IOException {
+        Endpoint leader = findLeader(address, toControllers, toBrokers);
+        try (var connection = new BlockingConnection(leader, toControllers)) {
             DescribeClusterResponseData cluster = describeControllers(connection);
             if (isFromBroker(cluster)) {
                 throw new ProtocolException("it is a single node");
@@ -68,9 +70,27 @@ record QuorumView(
         }
     }
 
+    /** The address may be that of a controller or of a broker, and their listeners may be secured differently. */
+    private static Endpoint findLeader(Endpoint address, ClientSecurity toControllers, ClientSecurity toBrokers)
+            throws IOException {
+        try {
+            return findLeader(address, toControllers);
+        } catch (IOException first) {
+            if (toBrokers.equals(toControllers)) {
+                throw first;
+            }
+            try {
+                return findLeader(address, toBrokers);
+            } catch (IOException second) {
+                // The failure is only permanent if both attempts say so.
+                throw first instanceof ProtocolException || first instanceof ClosedAfterHandshake ? second : first;
+            }
+        }
+    }
+
     /** Brokers forward DescribeQuorum to the active controller. Standby controllers do not, but they name it. */
-    private static Endpoint findLeader(Endpoint address) throws IOException {
-        try (var connection = new BlockingConnection(address)) {
+    private static Endpoint findLeader(Endpoint address, ClientSecurity security) throws IOException {
+        try (var connection = new BlockingConnection(address, security)) {
             DescribeClusterResponseData cluster = describeControllers(connection);
             if (isFromBroker(cluster)) {
                 DescribeQuorumResponseData quorum = describeQuorum(connection);
@@ -116,7 +136,7 @@ record QuorumView(
     private static void requireSuccess(short errorCode) throws IOException {
         Errors error = Errors.forCode(errorCode);
         if (error == Errors.CLUSTER_AUTHORIZATION_FAILED || error == Errors.ILLEGAL_SASL_STATE) {
-            throw new ProtocolException("it requires authentication");
+            throw new ProtocolException("it does not authorize this node (super.users)");
         }
         if (error != Errors.NONE) {
             throw new IOException("it knows no active controller (" + error + ")");

@@ -14,7 +14,6 @@ import io.splashdam.shaded.kafka.common.message.BrokerRegistrationRequestData;
 import io.splashdam.shaded.kafka.common.message.BrokerRegistrationResponseData;
 import io.splashdam.shaded.kafka.common.protocol.Errors;
 import io.splashdam.shaded.kafka.common.requests.BrokerRegistrationRequest;
-import io.splashdam.shaded.kafka.common.security.auth.SecurityProtocol;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +48,9 @@ public final class Registration {
                             .setName(listener.name())
                             .setHost(listener.advertisedHost())
                             .setPort(address.port() == 0 ? listener.bind().port() : address.port())
-                            .setSecurityProtocol(SecurityProtocol.PLAINTEXT.id));
+                            .setSecurityProtocol(config.authentication()
+                                    .protocol(listener.name())
+                                    .id()));
         }
         FeatureLevels.ofBroker()
                 .forEach((name, range) -> request.features()

@@ -9,6 +9,7 @@ import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.formation.QuorumDirectory;
 import io.splashdam.kraft.rpc.NetworkClients;
 import io.splashdam.kraft.rpc.Ports;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.common.Node;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.config.AbstractConfig;
@@ -80,7 +81,12 @@ public final class RaftNode {
      * @param faults is called if the node cannot continue
      * @param components receives all parts that must be closed
      */
-    public RaftNode(ClusterConfig config, QuorumDirectory directory, FaultHandler faults, Components components)
+    public RaftNode(
+            ClusterConfig config,
+            QuorumDirectory directory,
+            ClientSecurity security,
+            FaultHandler faults,
+            Components components)
             throws IOException {
         this.faults = faults;
         this.components = components;
@@ -88,7 +94,7 @@ public final class RaftNode {
         listener = new ListenerName(
                 identity.controllers().values().iterator().next().name());
         var logSettings = new AbstractConfig(MetadataLogConfig.CONFIG_DEF, config.raftSettings(), false);
-        client = createClient(config, openLog(directory.log(), new MetadataLogConfig(logSettings)));
+        client = createClient(config, security, openLog(directory.log(), new MetadataLogConfig(logSettings)));
         components.add(client);
         // The log of a static quorum (kraft.version=0) does not contain the voters. Only Apache Kafka has such quorums.
         Map<Integer, InetSocketAddress> staticVoters = config.controllerListener() == null ? addresses() : Map.of();
@@ -112,14 +118,15 @@ public final class RaftNode {
                 identity.nodeId()));
     }
 
-    private KafkaRaftClient<ApiMessageAndVersion> createClient(ClusterConfig config, RaftLog log) {
+    private KafkaRaftClient<ApiMessageAndVersion> createClient(
+            ClusterConfig config, ClientSecurity security, RaftLog log) {
         var quorum = new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, config.raftSettings(), false));
         var expiration = new TimingWheelExpirationService(components.add(new SystemTimer(THREADS + "expiration")));
         components.onClose(expiration::shutdown);
         var network = new KafkaNetworkChannel(
                 Time.SYSTEM,
                 listener,
-                NetworkClients.create(THREADS + identity.nodeId(), quorum.requestTimeoutMs()),
+                NetworkClients.create(THREADS + identity.nodeId(), quorum.requestTimeoutMs(), security),
                 quorum.requestTimeoutMs(),
                 "splashdam-raft");
         network.start();

@@ -1,6 +1,9 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.config.Endpoint;
+import io.splashdam.failure.FailureText;
+import io.splashdam.login.ClientLogin;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData;
 import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
@@ -8,12 +11,17 @@ import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import io.splashdam.shaded.kafka.common.requests.AbstractResponse;
 import io.splashdam.shaded.kafka.common.requests.RequestHeader;
 import io.splashdam.shaded.kafka.common.requests.RequestUtils;
+import io.splashdam.tls.TlsContexts;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Sends single requests to a broker or controller while a node starts. Not thread-safe. */
 public final class BlockingConnection implements AutoCloseable {
@@ -24,26 +32,49 @@ public final class BlockingConnection implements AutoCloseable {
     /** The first version with features and tagged fields. */
     private static final short API_VERSIONS_VERSION = 3;
 
-    private final Socket socket = new Socket();
+    private Socket socket = new Socket();
     private final ApiVersionsResponseData versions;
 
     /**
-     * Connects and asks for the versions.
+     * Connects, logs in, and asks for the versions.
      *
-     * @throws ProtocolException if the other side does not speak Kafka's protocol in plain text
+     * @throws ProtocolException if the other side does not speak Kafka's protocol, is not trusted, or rejects the login
      */
-    public BlockingConnection(Endpoint address) throws IOException {
+    public BlockingConnection(Endpoint address, ClientSecurity security) throws IOException {
         try {
             socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MS);
             socket.setSoTimeout(READ_TIMEOUT_MS);
+            socket.setTcpNoDelay(true);
+            TlsContexts tls = security.tls();
+            socket = tls == null ? socket : tls.clientSocket(socket, address.host());
+            logIn(security.newLogin());
             var request = new ApiVersionsRequestData()
                     .setClientSoftwareName("splashdam")
                     .setClientSoftwareVersion("unknown");
             versions = (ApiVersionsResponseData) exchange(request, API_VERSIONS_VERSION);
         } catch (IOException e) {
             socket.close();
-            throw e;
+            throw explained(e);
         }
+    }
+
+    private void logIn(@Nullable ClientLogin login) throws IOException {
+        if (login != null) {
+            ApiMessage request = login.first();
+            while (request != null) {
+                request = login.next(exchange(request, ClientLogin.VERSION));
+            }
+        }
+    }
+
+    private static IOException explained(IOException failure) {
+        if (failure.getCause() instanceof CertificateException) {
+            return new ProtocolException("its certificate is not trusted (" + failure.getMessage() + ")");
+        }
+        return failure instanceof EOFException || failure instanceof SSLException
+                ? new EOFException("it has closed the connection (" + FailureText.of(failure)
+                        + "); it may have other security settings")
+                : failure;
     }
 
     /** Returns the response to ApiVersions. */

@@ -1,6 +1,7 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.kraft.concurrent.TaskThread;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.clients.ClientRequest;
 import io.splashdam.shaded.kafka.clients.ClientResponse;
 import io.splashdam.shaded.kafka.clients.NetworkClient;
@@ -50,10 +51,11 @@ public final class ControllerChannel implements AutoCloseable {
      *
      * @param timeoutMs the time after which a request fails, including its time in the queue
      */
-    public ControllerChannel(String name, Supplier<Optional<Node>> activeController, int timeoutMs) {
+    public ControllerChannel(
+            String name, Supplier<Optional<Node>> activeController, int timeoutMs, ClientSecurity security) {
         this.activeController = activeController;
         this.timeoutMs = timeoutMs;
-        client = NetworkClients.create(name, timeoutMs);
+        client = NetworkClients.create(name, timeoutMs, security);
         thread = TaskThread.daemon(name, this::run);
         thread.start();
     }

@@ -1,5 +1,6 @@
 package io.splashdam.kraft.rpc;
 
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.clients.ApiVersions;
 import io.splashdam.shaded.kafka.clients.BootstrapConfiguration;
 import io.splashdam.shaded.kafka.clients.ManualMetadataUpdater;
@@ -7,7 +8,6 @@ import io.splashdam.shaded.kafka.clients.MetadataRecoveryStrategy;
 import io.splashdam.shaded.kafka.clients.NetworkClient;
 import io.splashdam.shaded.kafka.common.metrics.Metrics;
 import io.splashdam.shaded.kafka.common.network.NetworkReceive;
-import io.splashdam.shaded.kafka.common.network.PlaintextChannelBuilder;
 import io.splashdam.shaded.kafka.common.network.Selectable;
 import io.splashdam.shaded.kafka.common.network.Selector;
 import io.splashdam.shaded.kafka.common.utils.Time;
@@ -26,9 +26,8 @@ public final class NetworkClients {
     private NetworkClients() {}
 
     /** Returns a client that negotiates versions. It keeps idle connections open. */
-    public static NetworkClient create(String clientId, int requestTimeoutMs) {
-        var channels = new PlaintextChannelBuilder(null);
-        channels.configure(Map.of());
+    public static NetworkClient create(String clientId, int requestTimeoutMs, ClientSecurity security) {
+        var channels = new SecuredChannels(security);
         var logs = new DebugOnly();
         var selector = new Selector(
                 NetworkReceive.UNLIMITED,

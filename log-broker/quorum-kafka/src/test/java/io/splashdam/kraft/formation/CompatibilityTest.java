@@ -2,7 +2,9 @@ package io.splashdam.kraft.formation;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.kraft.metadata.Images;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.common.config.ConfigResource;
 import io.splashdam.shaded.kafka.common.metadata.RegisterBrokerRecord;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
@@ -39,18 +41,21 @@ class CompatibilityTest {
     }
 
     @Test
-    void securedListenerIsRefused() {
+    void listenerWithAnotherProtocolIsRefused() {
         var broker = new RegisterBrokerRecord().setBrokerId(2).setFenced(false);
         broker.endPoints()
                 .add(new RegisterBrokerRecord.BrokerEndpoint()
-                        .setName("OUTSIDE")
+                        .setName("PLAINTEXT")
                         .setSecurityProtocol(SecurityProtocol.SASL_SSL.id));
-        assertRefused(broker, "OUTSIDE of broker 2 uses SASL_SSL");
+        assertRefused(broker, "uses PLAINTEXT here, but SASL_SSL on broker 2");
     }
 
     private static void assertRefused(ApiMessage record, String reason) {
         MetadataImage image = Images.after(Images.withTopics("t"), record);
-        assertThatThrownBy(() -> Compatibility.check(image, 1, "PLAINTEXT"))
+        assertThatThrownBy(() -> Compatibility.check(
+                        image,
+                        BrokerConfig.of(Map.of("controller.quorum.bootstrap.servers", "localhost:9093")),
+                        ClientSecurity.PLAINTEXT))
                 .isInstanceOf(JoinRefusedException.class)
                 .hasMessageContaining(reason);
     }

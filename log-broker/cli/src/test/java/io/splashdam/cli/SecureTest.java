@@ -1,0 +1,139 @@
+package io.splashdam.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.Splashdam;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Secures a data directory, and uses its broker with the other commands. */
+@Timeout(180)
+class SecureTest {
+    @TempDir
+    Path directory;
+
+    private Path data;
+    private String asAdmin;
+
+    @BeforeEach
+    void secure() {
+        data = directory.resolve("data");
+        asAdmin = " --command-config " + data.resolve("security/client.properties");
+        succeeded(CommandRun.of("secure", "--data", data.toString(), "--host", "kafka.example"));
+    }
+
+    @Test
+    void commandsNeedTheClientSettings() {
+        try (TestBroker broker = start(data)) {
+            assertThat(broker.run("topics --list").err()).contains("requires TLS", "--command-config");
+            succeeded(broker.withInput("hello\n", "produce --topic lines" + asAdmin));
+            assertThat(succeeded(broker.run("consume --topic lines --from-beginning --max-messages 1" + asAdmin)))
+                    .isEqualTo("hello\n");
+            for (String command : List.of(
+                    "topics --describe",
+                    "groups --list",
+                    "offsets --topic lines",
+                    "log-dirs",
+                    "cluster",
+                    "doctor --timeout-ms 30000")) {
+                succeeded(broker.run(command + asAdmin));
+            }
+        }
+    }
+
+    @Test
+    void usersAreAddedChangedAndDeleted() {
+        Path alice = directory.resolve("alice.properties");
+        Path renewed = directory.resolve("admin.properties");
+        try (TestBroker broker = start(data)) {
+            assertThat(succeeded(broker.withInput(
+                            "p\"ä\\ss\n", "users --add alice --password-stdin --save " + alice + asAdmin)))
+                    .isEqualTo("added alice\n");
+            assertThat(broker.run("users --add alice" + asAdmin).exitCode()).isEqualTo(5);
+            succeeded(broker.run("topics --list --command-config " + alice));
+            assertThat(broker.run("users --command-config " + alice).err()).containsIgnoringCase("authoriz");
+            succeeded(broker.run("users --delete alice" + asAdmin));
+            assertThat(broker.run("topics --list --command-config " + alice).err())
+                    .contains("invalid user name or password");
+            succeeded(broker.run("users --set-password admin --save " + renewed + asAdmin));
+        }
+        try (TestBroker broker = start(data)) {
+            assertThat(broker.run("users" + asAdmin).exitCode()).isEqualTo(1);
+            assertThat(succeeded(broker.run("users --command-config " + renewed)))
+                    .contains("admin  SCRAM-SHA-256,SCRAM-SHA-512")
+                    .doesNotContain("alice");
+        }
+    }
+
+    @Test
+    void lostPasswordIsReplacedAtTheNextStart() {
+        succeeded(CommandRun.withInput(
+                "found", "users", "--set-password", "admin", "--password-stdin", "--data", data.toString()));
+        try (Splashdam splashdam = Splashdam.open(data)) {
+            assertThat(splashdam
+                            .broker()
+                            .authentication()
+                            .verifyPassword("admin", "found")
+                            .join())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void restoredBackupDoesNotStartOpen() {
+        Path restored = directory.resolve("restored");
+        String backup = directory.resolve("backup").toString();
+        try (TestBroker broker = start(data)) {
+            succeeded(broker.run("users --add alice" + asAdmin));
+            succeeded(CommandRun.of("backup", "--data", data.toString(), "--to", backup));
+        }
+        succeeded(CommandRun.of("restore", "--from", backup, "--data", restored.toString()));
+
+        assertThatThrownBy(() -> Splashdam.open(restored)).hasMessageContaining("was secured");
+        succeeded(CommandRun.of("secure", "--data", restored.toString()));
+        try (TestBroker broker = start(restored)) {
+            assertThat(succeeded(
+                            broker.run("users --command-config " + restored.resolve("security/client.properties"))))
+                    .contains("alice");
+        }
+    }
+
+    @Test
+    void filesArePrivateAndOnlyReplacedOnRequest() throws Exception {
+        Path second = directory.resolve("second");
+        assertThat(CommandRun.of("secure", "--data", data.toString()).exitCode())
+                .isEqualTo(5);
+        assertThat(CommandRun.of("secure", "--data", second.toString(), "--host", "h:9092")
+                        .exitCode())
+                .isEqualTo(2);
+        assertThat(succeeded(CommandRun.of("secure", "--data", data.toString(), "--renew", "--host", "10.0.0.1")))
+                .contains("10.0.0.1, kafka.example");
+        succeeded(CommandRun.of("secure", "--data", second.toString(), "--from", data.toString()));
+
+        assertThat(second.resolve("security").toFile().list())
+                .containsExactlyInAnyOrder("broker.properties", "ca.pem", "node.pem");
+        for (File file : data.resolve("security").toFile().listFiles()) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.toPath())))
+                    .isEqualTo("rw-------");
+        }
+    }
+
+    private static TestBroker start(Path data) {
+        Splashdam splashdam = Splashdam.open(data, Map.of("journal.bytes", "8mb"));
+        return new TestBroker(splashdam, splashdam.listen(0));
+    }
+
+    private static String succeeded(CommandRun run) {
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        return run.out();
+    }
+}

@@ -1,0 +1,68 @@
+package io.splashdam.login;
+
+import io.splashdam.config.NodeLogin;
+import io.splashdam.sasl.ClientExchange;
+import io.splashdam.shaded.kafka.common.message.SaslAuthenticateRequestData;
+import io.splashdam.shaded.kafka.common.message.SaslAuthenticateResponseData;
+import io.splashdam.shaded.kafka.common.message.SaslHandshakeRequestData;
+import io.splashdam.shaded.kafka.common.message.SaslHandshakeResponseData;
+import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import java.net.ProtocolException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Produces the requests with which this node logs in on one connection. The caller sends them. Not thread-safe. */
+public final class ClientLogin {
+    /** The version of SaslHandshake and SaslAuthenticate, which Kafka supports since 2.2. */
+    public static final short VERSION = 1;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final NodeLogin login;
+    private final ClientExchange exchange;
+    private long lifetimeMs;
+
+    ClientLogin(NodeLogin login) {
+        this.login = login;
+        exchange = new ClientExchange(login, RANDOM);
+    }
+
+    /** Returns the first request. */
+    public ApiMessage first() {
+        return new SaslHandshakeRequestData().setMechanism(login.mechanism());
+    }
+
+    /**
+     * Returns the request that follows a response, or null if the login is complete.
+     *
+     * @throws ProtocolException if the login has failed
+     */
+    public @Nullable ApiMessage next(ApiMessage response) throws ProtocolException {
+        String message;
+        if (response instanceof SaslHandshakeResponseData handshake) {
+            if (handshake.errorCode() != 0) {
+                throw new ProtocolException(
+                        "it accepts the SASL mechanisms " + handshake.mechanisms() + ", but not " + login.mechanism());
+            }
+            message = exchange.first();
+        } else {
+            var step = (SaslAuthenticateResponseData) response;
+            if (step.errorCode() != 0) {
+                throw new ProtocolException(
+                        "it rejects the password of the user " + login.user() + " in sasl.jaas.config");
+            }
+            lifetimeMs = step.sessionLifetimeMs();
+            message = exchange.answer(new String(step.authBytes(), StandardCharsets.UTF_8));
+        }
+        return message == null
+                ? null
+                : new SaslAuthenticateRequestData().setAuthBytes(message.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the time after which a completed login must be repeated before the next request. It may be centuries. */
+    public long validForNs() {
+        return (lifetimeMs > 0 ? TimeUnit.MILLISECONDS.toNanos(lifetimeMs) : Long.MAX_VALUE) / 2;
+    }
+}
