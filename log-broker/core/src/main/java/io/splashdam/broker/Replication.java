@@ -4,8 +4,8 @@ import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.config.ReplicaSettings;
 import io.splashdam.config.ReplicationConfig;
-import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.MetadataListener;
 import io.splashdam.failure.FailureText;
 import io.splashdam.follower.LogAdjustment;
@@ -55,6 +55,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     private final long brokerEpoch;
     private final HighWatermarkCheckpoint checkpoint;
     private final Replicas replicas;
+    private final Throttles throttles;
     private final LeaderServices leaderServices;
     private final ReplicaFetcher.Services fetcherServices;
     private final Map<FetcherId, ReplicaFetcher> fetchers = new LinkedHashMap<>();
@@ -106,12 +107,14 @@ final class Replication implements MetadataListener, AutoCloseable {
                 listeners.publisher(),
                 listeners.topicDeleted(),
                 (opened, state) -> Partition.follower(opened, NO_EPOCH, checkpoint.of(opened.id())));
+        throttles = Throttles.of(storage.config(), scheduler::nowMs);
         leaderServices = new LeaderServices(controller, id -> image.broker(id), scheduler::nowMs, config.maxLagMs());
         fetcherServices = new ReplicaFetcher.Services(
                 leader -> peers.connectToLeader(leader, brokerEpoch),
                 storage.ring(),
                 scheduler,
                 this::adjustLogs,
+                throttles.follower(),
                 config.fetchWaitMs());
         scheduler.schedule(TICK_MS, this::tick);
     }
@@ -167,15 +170,16 @@ final class Replication implements MetadataListener, AutoCloseable {
 
     private void assignRoles() {
         for (TopicImage topic : image.topics()) {
-            int minIsr = TopicConfig.minInSyncReplicas(storage.config().current(), topic.configs());
+            ReplicaSettings settings = ReplicaSettings.of(storage.config().current(), topic.configs());
             for (Partition each : partitions.of(topic.id())) {
-                assignRole(each, minIsr);
+                assignRole(each, settings);
             }
         }
         fetchers.values().forEach(ReplicaFetcher::wakeUp);
     }
 
-    private void assignRole(Partition current, int minIsr) {
+    private void assignRole(Partition current, ReplicaSettings settings) {
+        int minIsr = settings.minInSyncReplicas();
         PartitionImage state = stateOf(current);
         Leadership leadership = current.leadership();
         // After a failed force a log may end with records that are not durable.
@@ -183,21 +187,28 @@ final class Replication implements MetadataListener, AutoCloseable {
             return;
         }
         if (!current.isClosed()) {
+            update(current, state, settings);
             if (leadership != null) {
                 leadership.update(state, minIsr);
             }
         } else if (state.leader() == image.nodeId()) {
             Partition leader = Partition.leader(current.log(), state, minIsr, current.committed(), leaderServices);
             leader.setTrafficListener(storage.traffic().of(leader.topic()));
+            update(leader, state, settings);
             partitions.put(leader);
             listeners.leadership().onElected(leader);
         } else {
-            follow(current, state, 0);
+            follow(current, state, settings, 0);
         }
     }
 
-    private void follow(Partition closed, PartitionImage state, long minFetchOffset) {
+    private void update(Partition replica, PartitionImage state, ReplicaSettings settings) {
+        replica.update(state.isr().contains(image.nodeId()), throttles.select(replica, settings));
+    }
+
+    private void follow(Partition closed, PartitionImage state, ReplicaSettings settings, long minFetchOffset) {
         Partition follower = Partition.follower(closed.log(), state.leaderEpoch(), closed.committed());
+        update(follower, state, settings);
         partitions.put(follower);
         if (state.leader() != PartitionImage.NO_LEADER) {
             boolean isInternal =
@@ -234,7 +245,13 @@ final class Replication implements MetadataListener, AutoCloseable {
             PartitionImage state = stateOf(each.partition());
             if (state != null) {
                 StateChangeLog.write(each);
-                follow(each.partition(), state, each.minFetchOffset());
+                TopicImage topic =
+                        Objects.requireNonNull(image.topic(each.partition().topicId()));
+                follow(
+                        each.partition(),
+                        state,
+                        ReplicaSettings.of(storage.config().current(), topic.configs()),
+                        each.minFetchOffset());
             }
         }
         if (due.stream()

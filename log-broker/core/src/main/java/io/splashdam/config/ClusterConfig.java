@@ -16,6 +16,7 @@ public final class ClusterConfig {
 
     private final Settings settings;
     private final boolean isBroker;
+    private final boolean isRackAware;
     private final SortedMap<Integer, Endpoint> voters;
     private final List<Endpoint> bootstrapServers;
     private final @Nullable ListenerConfig controllerListener;
@@ -27,6 +28,7 @@ public final class ClusterConfig {
                 Roles.list(foreign, Roles.LISTENER_NAMES).stream().findFirst().orElse(DEFAULT_LISTENER);
         this.settings = settings;
         isBroker = roles != Roles.CONTROLLER;
+        isRackAware = parseSelector(settings.required(ClusterSettings.REPLICA_SELECTOR));
         voters = parseVoters(name, Roles.list(foreign, Roles.VOTERS));
         bootstrapServers = Roles.list(foreign, Roles.BOOTSTRAP_SERVERS).stream()
                 .map(address -> parseAddress(Roles.BOOTSTRAP_SERVERS, name, address))
@@ -93,6 +95,16 @@ public final class ClusterConfig {
         return new ListenerConfig(bind, advertised);
     }
 
+    private static boolean parseSelector(String name) {
+        if (!name.isEmpty() && !name.equals(ClusterSettings.RACK_AWARE_SELECTOR)) {
+            throw new ConfigException(
+                    ClusterSettings.REPLICA_SELECTOR.name(),
+                    name,
+                    "custom selectors are not supported; remove the setting to select by rack, or leave it empty for the leader");
+        }
+        return !name.isEmpty();
+    }
+
     private static void requireFixedPort(ListenerConfig listener) {
         if (listener.bind().port() == 0) {
             throw new ConfigException(
@@ -125,6 +137,11 @@ public final class ClusterConfig {
     /** Returns {@code inter.broker.listener.name}. The default is PLAINTEXT, or else the first listener. */
     public String interBrokerListener() {
         return interBrokerListener;
+    }
+
+    /** Returns whether {@code replica.selector.class} sends consumers to a replica in their rack (KIP-392). */
+    public boolean isRackAware() {
+        return isRackAware;
     }
 
     /** Returns {@code broker.session.timeout.ms}. */

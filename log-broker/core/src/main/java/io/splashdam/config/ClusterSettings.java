@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Defines the settings of a cluster's control plane. They have no effect on a single node. */
+/** Defines the settings of a cluster. They have no effect on a single node. */
 final class ClusterSettings {
     private static final double NO_LIMIT = Double.MAX_VALUE;
 
@@ -42,6 +42,30 @@ final class ClusterSettings {
             1,
             NO_LIMIT,
             "The number of seconds between two checks for partitions that are not led by their first replica.");
+
+    static final Setting LEADER_THROTTLED_RATE = rate(
+            "leader.replication.throttled.rate",
+            "The bytes per second that a broker sends for the replicas in leader.replication.throttled.replicas."
+                    + " In-sync followers count, but are not delayed.");
+    static final Setting FOLLOWER_THROTTLED_RATE = rate(
+            "follower.replication.throttled.rate",
+            "The bytes per second that a broker fetches for the replicas in follower.replication.throttled.replicas."
+                    + " In-sync followers count, but are not delayed.");
+    static final Setting LOG_DIRS_THROTTLED_RATE = rate(
+            "replica.alter.log.dirs.io.max.bytes.per.second",
+            "Accepted for kafka-reassign-partitions. It has no effect, because there is one data directory.");
+
+    static final String RACK_AWARE_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+    static final Setting REPLICA_SELECTOR = new Setting(
+            "replica.selector.class",
+            ConfigType.STRING,
+            NONE,
+            RACK_AWARE_SELECTOR,
+            0,
+            0,
+            List.of(),
+            "By default, a consumer reads from an in-sync replica whose broker.rack equals its client.rack. With an"
+                    + " empty value, it reads from the leader (Kafka's default). Other classes are not supported.");
 
     /** The settings that are passed to Kafka's Raft client and its log as they are. */
     static final List<Setting> RAFT = List.of(
@@ -129,11 +153,19 @@ final class ClusterSettings {
         List<Setting> all = new ArrayList<>(RAFT);
         Collections.addAll(
                 all,
+                LEADER_THROTTLED_RATE,
+                FOLLOWER_THROTTLED_RATE,
+                LOG_DIRS_THROTTLED_RATE,
+                REPLICA_SELECTOR,
                 SESSION_TIMEOUT_MS,
                 HEARTBEAT_INTERVAL_MS,
                 CONTROLLED_SHUTDOWN,
                 AUTO_LEADER_REBALANCE,
                 LEADER_IMBALANCE_CHECK_SECONDS);
         return all;
+    }
+
+    private static Setting rate(String name, String documentation) {
+        return Setting.int64(name, BYTES, String.valueOf(Long.MAX_VALUE), 0, NO_LIMIT, documentation);
     }
 }

@@ -30,6 +30,9 @@ final class DynamicSettings {
         names.add(BrokerSettings.CLEANER_DEDUPE_BUFFER_BYTES.name());
         names.add(BrokerSettings.CLEANER_IO_BUFFER_BYTES.name());
         names.add(BrokerSettings.CLEANER_MAX_BYTES_PER_SECOND.name());
+        names.add(ClusterSettings.LEADER_THROTTLED_RATE.name());
+        names.add(ClusterSettings.FOLLOWER_THROTTLED_RATE.name());
+        names.add(ClusterSettings.LOG_DIRS_THROTTLED_RATE.name());
         return Set.copyOf(names);
     }
 

@@ -29,10 +29,6 @@ final class ReadOnlyReasons {
                 "recovery uses one thread, and is complete before clients are served");
         REASONS.put("cordoned.log.dirs", "there is one data directory");
         REASONS.put("num.replica.fetchers", "a follower has one fetcher per leader, and another for internal topics");
-        String throttle = "replication cannot be throttled yet; reassign without --throttle";
-        REASONS.put("leader.replication.throttled.rate", throttle);
-        REASONS.put("follower.replication.throttled.rate", throttle);
-        REASONS.put("replica.alter.log.dirs.io.max.bytes.per.second", "there is one data directory");
         REASONS.put("max.connection.creation.rate", "it is not supported yet; limit max.connections");
         REASONS.put("max.connections.per.ip.overrides", "it is not supported yet; limit max.connections.per.ip");
         REASONS.put("transaction.partition.verification.enable", "partitions are always verified");

@@ -140,7 +140,7 @@ final class TopicSettings {
             "follower.replication.throttled.replicas",
             "",
             List.of(),
-            "The replicas whose replication is throttled on the follower." + NOT_YET));
+            "The replicas that follower.replication.throttled.rate applies to, as PARTITION:BROKER,… or * for all."));
 
     static final Setting INDEX_INTERVAL_BYTES = add(
             Setting.int32(
@@ -156,7 +156,7 @@ final class TopicSettings {
             "leader.replication.throttled.replicas",
             "",
             List.of(),
-            "The replicas whose replication is throttled on the leader." + NOT_YET));
+            "The replicas that leader.replication.throttled.rate applies to, as PARTITION:BROKER,… or * for all."));
 
     static final Setting LOCAL_RETENTION_BYTES = add(
             Setting.int64(

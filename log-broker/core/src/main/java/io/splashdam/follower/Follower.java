@@ -11,14 +11,20 @@ import io.splashdam.follower.LogAdjustment.Kind;
 import io.splashdam.log.EpochEnd;
 import io.splashdam.partition.Partition;
 import io.splashdam.record.BatchView;
+import io.splashdam.replication.ReplicationThrottle;
 import java.nio.ByteBuffer;
 
 /** Decides what one replica fetches, and what it does with the leader's response. Guarded by its {@link ReplicaFetcher}. */
 final class Follower {
+    /** The time after a consumer's fetch during which it is expected to fetch again. */
+    private static final long READER_TIMEOUT_MS = 30_000;
+
     private final Partition partition;
     private final long minFetchOffset;
     private final Backoff backoff = new Backoff();
     private final BatchView view = new BatchView();
+    private long leaderHighWatermark = Long.MAX_VALUE;
+    private long readUntilMs = Long.MIN_VALUE;
 
     sealed interface Action {}
 
@@ -42,19 +48,35 @@ final class Follower {
         return backoff;
     }
 
+    /** Returns whether this replica may only fetch what the throttle grants. */
+    boolean isThrottled() {
+        return partition.throttle() != null && !partition.isInSync() && partition.flushedEnd() < leaderHighWatermark;
+    }
+
     /** Reports only flushed records, so that a committed record is durable on every in-sync replica. */
-    Position position() {
+    Position position(int maxBytes, long nowMs) {
         long end = partition.flushedEnd();
         return new Position(
                 partition.log().id(),
                 partition.leaderEpoch(),
                 Math.max(end, minFetchOffset),
                 partition.log().epochAt(end - 1),
-                partition.startOffset());
+                partition.startOffset(),
+                maxBytes,
+                hasReaders(nowMs) && partition.highWatermark() < end ? partition.highWatermark() : Long.MAX_VALUE);
+    }
+
+    /** Learning each high watermark at once can double the number of fetches, so it is only done for consumers. */
+    private boolean hasReaders(long nowMs) {
+        if (partition.pollReaders()) {
+            readUntilMs = nowMs + READER_TIMEOUT_MS;
+        }
+        return nowMs < readUntilMs;
     }
 
     Action decide(Fetched fetched) {
         if (fetched instanceof Records records) {
+            count(records);
             return onRecords(records);
         }
         if (fetched instanceof Diverged diverged) {
@@ -64,6 +86,14 @@ final class Follower {
             return onOutOfRange(range);
         }
         return new Retry(((Refused) fetched).error().name());
+    }
+
+    private void count(Records fetched) {
+        ReplicationThrottle throttle = partition.throttle();
+        if (throttle != null) {
+            throttle.record(fetched.batches().remaining(), !isThrottled());
+        }
+        leaderHighWatermark = fetched.highWatermark();
     }
 
     /**

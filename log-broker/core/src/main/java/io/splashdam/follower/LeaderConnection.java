@@ -17,8 +17,18 @@ public interface LeaderConnection {
      * @param offset all records below it are flushed
      * @param lastFetchedEpoch the leader epoch of the last record, or -1 if there is none
      * @param logStartOffset the follower's log start offset
+     * @param maxBytes what the throttle allows, or {@code Integer.MAX_VALUE}; the first batch may exceed it
+     * @param highWatermark the leader responds as soon as its own is higher (KIP-1166); {@code Long.MAX_VALUE} if the
+     *     follower does not wait for that
      */
-    record Position(TopicIdPartition id, int leaderEpoch, long offset, int lastFetchedEpoch, long logStartOffset) {}
+    record Position(
+            TopicIdPartition id,
+            int leaderEpoch,
+            long offset,
+            int lastFetchedEpoch,
+            long logStartOffset,
+            int maxBytes,
+            long highWatermark) {}
 
     /** Holds the leader's response for one partition. */
     sealed interface Fetched {}

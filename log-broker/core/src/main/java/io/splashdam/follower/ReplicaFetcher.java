@@ -8,6 +8,7 @@ import io.splashdam.log.TopicIdPartition;
 import io.splashdam.observe.EventLine;
 import io.splashdam.partition.AppendRule;
 import io.splashdam.partition.Partition;
+import io.splashdam.replication.ReplicationThrottle;
 import io.splashdam.ring.AppendCallback;
 import io.splashdam.ring.AppendTask;
 import io.splashdam.ring.Ring;
@@ -47,6 +48,7 @@ public final class ReplicaFetcher {
      * @param ring appends the batches
      * @param scheduler runs retries and {@code adjuster}
      * @param adjuster changes the logs and adds their replicas again; it may block
+     * @param throttle limits the replicas that are throttled and not in sync
      * @param maxWaitMs {@code replica.fetch.wait.max.ms}
      */
     public record Services(
@@ -54,6 +56,7 @@ public final class ReplicaFetcher {
             Ring ring,
             Scheduler scheduler,
             Consumer<List<LogAdjustment>> adjuster,
+            ReplicationThrottle throttle,
             int maxWaitMs) {}
 
     /** Creates a fetcher without replicas. */
@@ -88,17 +91,8 @@ public final class ReplicaFetcher {
         }
         Round next = new Round();
         round = next;
-        long nowMs = services.scheduler().nowMs();
-        long waitMs = services.maxWaitMs();
         List<Position> positions = new ArrayList<>(followers.size());
-        for (Follower each : followers.values()) {
-            long delayMs = Math.max(backoff.remainingMs(nowMs), each.backoff().remainingMs(nowMs));
-            if (delayMs == 0) {
-                positions.add(each.position());
-            } else {
-                waitMs = Math.min(waitMs, delayMs);
-            }
-        }
+        long waitMs = addDue(positions);
         if (positions.isEmpty()) {
             services.scheduler().schedule(waitMs, () -> finish(next));
             return;
@@ -107,6 +101,35 @@ public final class ReplicaFetcher {
             connection = services.connections().apply(leaderId);
         }
         connection.fetch(positions, (int) waitMs, next);
+    }
+
+    /** Adds the positions of the replicas that may fetch now. Returns the time until the next request is due. */
+    private long addDue(List<Position> positions) {
+        long nowMs = services.scheduler().nowMs();
+        long waitMs = services.maxWaitMs();
+        int shareBytes = throttledShareBytes();
+        for (Follower each : followers.values()) {
+            long delayMs = Math.max(backoff.remainingMs(nowMs), each.backoff().remainingMs(nowMs));
+            int maxBytes = each.isThrottled() ? shareBytes : Integer.MAX_VALUE;
+            if (delayMs > 0) {
+                waitMs = Math.min(waitMs, delayMs);
+            } else if (maxBytes > 0) {
+                positions.add(each.position(maxBytes, nowMs));
+            } else {
+                waitMs = Math.min(waitMs, Math.max(1, services.throttle().delayMs(leaderId)));
+            }
+        }
+        return waitMs;
+    }
+
+    /** Returns how many bytes each throttled replica may fetch now. */
+    private int throttledShareBytes() {
+        int throttled = 0;
+        for (Follower each : followers.values()) {
+            throttled += each.isThrottled() ? 1 : 0;
+        }
+        int grantedBytes = throttled == 0 ? 0 : services.throttle().grant(leaderId);
+        return grantedBytes == 0 ? 0 : Math.max(1, grantedBytes / throttled);
     }
 
     private synchronized void finish(Round finished) {

@@ -131,6 +131,17 @@ public final class Leadership {
         return replicas.state();
     }
 
+    /** Returns whether a follower is in the ISR, or has all committed records and is therefore about to join it. */
+    public synchronized boolean isInSync(int replicaId, long fetchOffset) {
+        return fetchOffset >= watermarks.highWatermark()
+                || replicas.state().isr().contains(replicaId);
+    }
+
+    /** Returns the id of the broker that a consumer in a rack should read an offset from (KIP-392). */
+    public synchronized int nearestReplica(String rack, long offset) {
+        return replicas.nearestReplica(rack, offset);
+    }
+
     /** Returns the number of appends that wait for the followers. */
     public synchronized int waitingAppends() {
         return appends.size();

@@ -16,6 +16,7 @@ import io.splashdam.producer.SequenceCheck;
 import io.splashdam.producer.UnknownProducers;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.EndTransactionMarker;
+import io.splashdam.replication.ReplicationThrottle;
 import io.splashdam.replication.Watermarks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,6 +71,9 @@ public final class Partition {
     private final Watermarks watermarks;
     private final boolean isReplicated;
     private final @Nullable Leadership leadership;
+    private volatile @Nullable ReplicationThrottle throttle;
+    private volatile boolean isInSync;
+    private volatile boolean wasRead;
     private volatile boolean closed;
     private boolean isMarkedForWrite;
 
@@ -135,6 +139,27 @@ public final class Partition {
     /** Returns the state of a leader in a cluster. Returns null for a follower and on a single node. */
     public @Nullable Leadership leadership() {
         return leadership;
+    }
+
+    /**
+     * Applies the metadata of a cluster that may change within a leader epoch.
+     *
+     * @param isInSync whether this replica is in the ISR
+     * @param throttle the broker's throttle for this role, or null if the topic does not list this replica (KIP-73)
+     */
+    public void update(boolean isInSync, @Nullable ReplicationThrottle throttle) {
+        this.isInSync = isInSync;
+        this.throttle = throttle;
+    }
+
+    /** Returns whether the metadata of the cluster lists this replica as in sync. */
+    public boolean isInSync() {
+        return isInSync;
+    }
+
+    /** Returns the throttle that the replication of this replica counts towards, or null if there is none. */
+    public @Nullable ReplicationThrottle throttle() {
+        return throttle;
     }
 
     /** Returns whether the high watermark has reached everything that earlier leaders may have committed (KIP-207). */
@@ -410,7 +435,23 @@ public final class Partition {
 
     /** Takes over the leader's high watermark. The leader must have confirmed that this follower's log is a prefix of its own. */
     public void followHighWatermark(long offset) {
-        watermarks.advanceTo(offset);
+        if (watermarks.advanceTo(offset)) {
+            notifyProgressListeners();
+        }
+    }
+
+    /** Notes that a consumer fetches from this follower. */
+    public void markRead() {
+        wasRead = true;
+    }
+
+    /** Returns whether a consumer waits for records of this follower, or has fetched since the previous call. */
+    public boolean pollReaders() {
+        if (wasRead) {
+            wasRead = false;
+            return true;
+        }
+        return !progressListeners.isEmpty();
     }
 
     /**

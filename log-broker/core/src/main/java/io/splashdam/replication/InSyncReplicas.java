@@ -234,6 +234,34 @@ public final class InSyncReplicas {
         return state.isr().size() < Math.min(minIsr, state.replicas().size());
     }
 
+    /**
+     * Returns the replica that a consumer in a rack should read an offset from (KIP-392). That is the most advanced in-sync
+     * follower in the rack, unless there is none or the leader is in the rack too.
+     */
+    public int nearestReplica(String rack, long offset) {
+        int nearest = state.leader();
+        if (isActiveIn(rack, nearest)) {
+            return nearest;
+        }
+        long bestEnd = offset - 1;
+        for (int id : state.isr()) {
+            FollowerProgress follower = followers.get(id);
+            if (follower != null
+                    && follower.startOffset() <= offset
+                    && follower.endOffset() > bestEnd
+                    && isActiveIn(rack, id)) {
+                nearest = id;
+                bestEnd = follower.endOffset();
+            }
+        }
+        return nearest;
+    }
+
+    private boolean isActiveIn(String rack, int id) {
+        BrokerImage broker = brokers.of(id);
+        return broker != null && broker.isActive() && rack.equals(broker.rack());
+    }
+
     /** Returns {@code min.insync.replicas}. */
     public int minIsr() {
         return minIsr;

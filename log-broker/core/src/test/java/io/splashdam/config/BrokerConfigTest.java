@@ -169,6 +169,7 @@ class BrokerConfigTest {
                         "controller.quorum.append.linger.ms",
                         "controller.quorum.auto.join.enable",
                         "metadata.log.segment.bytes",
+                        "replica.selector.class",
                         "listeners",
                         "num.network.threads",
                         "max.connections",

@@ -88,6 +88,13 @@ public record ApiContext(
         return found == null ? null : partitions.leader(found.id(), partition);
     }
 
+    /** Returns the partition in any role, or null if this broker does not host it. */
+    @Nullable
+    Partition replica(RequestedTopic wanted, int partition) {
+        TopicImage found = topic(wanted);
+        return found == null ? null : partitions.of(found.id(), partition);
+    }
+
     /** Returns the error for a partition that this broker does not lead. */
     ErrorCode errorOfMissing(String topic, int partition) {
         return errorOfMissing(RequestedTopic.named(topic), partition);

@@ -47,7 +47,7 @@ final class DelayedFetch implements ProgressListener {
         for (Partition partition : partitions) {
             partition.addProgressListener(this);
         }
-        timeout = connection.schedule(this::complete, read.maxWaitMs());
+        timeout = connection.schedule(this::complete, read.waitMs());
         // Reads again, because records may have arrived before this request was registered.
         tryComplete();
     }

@@ -18,18 +18,20 @@ import java.util.concurrent.ConcurrentHashMap;
  * <li>7: fetch sessions (KIP-227), see {@link FetchSessions}
  * <li>9: leader epochs (KIP-320)
  * <li>10: zstd
- * <li>11: the client's rack; consumers always read from the leader
+ * <li>11: the client's rack (KIP-392), see {@link ReplicaSelector}
  * <li>12: flexible; last fetched epoch and diverging epoch
  * <li>13: topic ids (KIP-516)
- * <li>15, 17, 18: broker epoch (KIP-903), directory id and high watermark of followers; the last two are ignored
+ * <li>15, 17, 18: broker epoch (KIP-903), directory id (ignored) and high watermark (KIP-1166) of followers
  * <li>16: the current leader (KIP-951)
  * </ul>
  *
  * <p>A request with a replica id on the listener for brokers is a follower's. Its offsets advance the high watermarks, and
- * it reads beyond them. On other listeners it reads like a consumer.
+ * it reads beyond them. On other listeners it reads like a consumer. With the replica id -2, any replica returns
+ * the records below its own high watermark.
  *
  * <p>The response is sent immediately if (1) the client does not want to wait, (2) none of the partitions exist, (3)
- * enough bytes are available, or (4) a partition has an error or a diverging log. Otherwise the request waits as a
+ * enough bytes are available, or (4) a partition has an error, a diverging log, a nearer replica, or a high
+ * watermark that a follower waits for. Otherwise the request waits as a
  * {@link DelayedFetch}. The first non-empty partition returns at least one complete batch, regardless of its size.
  */
 final class Fetch {

@@ -2,7 +2,6 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
 import io.splashdam.net.Payload;
 import io.splashdam.partition.FetchCheck;
 import io.splashdam.partition.IsolationLevel;
@@ -42,9 +41,13 @@ final class FetchRead {
     private final int minBytes;
     private final List<PartitionRead> reads;
 
-    /** The partition of each element of {@link #wanted} at the last read, or null if this broker was not its leader. */
-    private final @Nullable Partition[] leaders;
+    /** The partition of each element of {@link #wanted} at the last read, or null if this broker did not serve it. */
+    private final @Nullable Partition[] replicas;
 
+    /** Null unless the request is that of a follower. */
+    private final @Nullable FetchThrottle throttle;
+
+    private final @Nullable ReplicaSelector selector;
     private boolean isFirstRead = true;
 
     FetchRead(
@@ -67,10 +70,17 @@ final class FetchRead {
         this.maxBytes = Math.min(request.maxBytes(), context.config().fetch().maxBytes());
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.reads = new ArrayList<>(wanted.size());
-        this.leaders = new Partition[wanted.size()];
+        this.replicas = new Partition[wanted.size()];
+        this.throttle = isolation == IsolationLevel.FOLLOWER ? new FetchThrottle(request.replicaId()) : null;
+        this.selector = ReplicaSelector.of(context, request);
     }
 
-    int maxWaitMs() {
+    /** Returns how long the request waits. The wait ends early when the throttle allows withheld records. */
+    long waitMs() {
+        return throttle == null ? maxWaitMs() : Math.min(maxWaitMs(), throttle.delayMs());
+    }
+
+    private int maxWaitMs() {
         return decoded.request().maxWaitMs();
     }
 
@@ -82,7 +92,7 @@ final class FetchRead {
     /** Returns the existing partitions, which may receive further records. */
     List<Partition> partitions() {
         List<Partition> partitions = new ArrayList<>(wanted.size());
-        for (Partition partition : leaders) {
+        for (Partition partition : replicas) {
             if (partition != null) {
                 partitions.add(partition);
             }
@@ -92,15 +102,21 @@ final class FetchRead {
 
     /** Returns false if another read would still find neither records nor an error. It only compares offsets. */
     boolean mayComplete() {
-        for (int i = 0; i < leaders.length; i++) {
-            Partition partition = leaders[i];
+        for (int i = 0; i < replicas.length; i++) {
+            Partition partition = replicas[i];
             if (partition == null
                     || partition.isClosed()
+                    || hasAwaitedHighWatermark(partition, wanted.get(i))
                     || wanted.get(i).fetchOffset() < partition.readableEnd(isolation)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean hasAwaitedHighWatermark(Partition partition, FetchRequest.FetchPartition each) {
+        return isolation == IsolationLevel.FOLLOWER
+                && each.highWatermark() < Math.min(each.fetchOffset(), partition.highWatermark());
     }
 
     /** Reads all partitions. Returns whether the response can be sent now. If not, releases what was read. */
@@ -115,14 +131,25 @@ final class FetchRead {
 
     private boolean read() {
         release();
+        if (throttle != null) {
+            throttle.reset();
+        }
         int leftBytes = maxBytes;
         long bytes = 0;
         boolean isUrgent = false;
         boolean isAnyHere = false;
-        for (int i = 0; i < leaders.length; i++) {
+        for (int i = 0; i < replicas.length; i++) {
             FetchRequest.FetchPartition each = wanted.get(i);
             Partition partition = find(each);
-            leaders[i] = partition;
+            replicas[i] = partition;
+            int leaderId = partition == null && selector != null
+                    ? selector.preferredLeader(each)
+                    : ReplicaSelector.THIS_BROKER;
+            if (leaderId != ReplicaSelector.THIS_BROKER) {
+                reads.add(PartitionRead.redirected(each, leaderId, null));
+                isAnyHere = true;
+                continue;
+            }
             if (partition == null) {
                 ErrorCode error = context.errorOfMissing(each.topic(), each.partition());
                 reads.add(PartitionRead.unknown(each, error));
@@ -131,20 +158,33 @@ final class FetchRead {
                 continue;
             }
             isAnyHere = true;
-            PartitionRead read = PartitionRead.read(
-                    partition,
-                    each,
-                    isolation,
-                    Math.min(each.maxBytes(), leftBytes),
-                    bytes == 0,
-                    check(partition, each));
+            PartitionRead read = readPartition(partition, each, Math.min(each.maxBytes(), leftBytes), bytes == 0);
             reads.add(read);
             bytes += read.bytes();
             leftBytes = Math.max(0, leftBytes - read.bytes());
-            isUrgent |= read.isUrgent();
+            isUrgent |= read.isUrgent() || hasAwaitedHighWatermark(partition, each);
         }
         isFirstRead = false;
         return maxWaitMs() <= 0 || !isAnyHere || bytes >= minBytes || isUrgent;
+    }
+
+    private PartitionRead readPartition(
+            Partition partition, FetchRequest.FetchPartition each, int limitBytes, boolean mayExceed) {
+        FetchCheck check = check(partition, each);
+        if (selector != null && check.isValid()) {
+            int followerId = selector.preferredFollower(partition, each.fetchOffset());
+            if (followerId != ReplicaSelector.THIS_BROKER) {
+                return PartitionRead.redirected(each, followerId, partition);
+            }
+        }
+        if (throttle == null || !check.isValid() || !throttle.isLimited(partition, each.fetchOffset())) {
+            return PartitionRead.read(partition, each, isolation, limitBytes, mayExceed, check);
+        }
+        int allowedBytes = throttle.leftBytes(partition);
+        PartitionRead read = PartitionRead.read(
+                partition, each, isolation, Math.min(limitBytes, allowedBytes), mayExceed && allowedBytes > 0, check);
+        throttle.onRead(read.bytes());
+        return read;
     }
 
     /** Checks a position. That of a follower is reported to the leader once, when the request arrives. */
@@ -164,8 +204,15 @@ final class FetchRead {
     }
 
     private @Nullable Partition find(FetchRequest.FetchPartition each) {
-        TopicImage topic = context.topic(each.topic());
-        return topic == null ? null : context.partitions().leader(topic.id(), each.partition());
+        Partition replica = context.replica(each.topic(), each.partition());
+        if (replica == null || replica.isLeader() || decoded.request().replicaId() == FetchRequest.DEBUGGING_CONSUMER) {
+            return replica;
+        }
+        if (selector == null || !selector.mayRead(replica, each.fetchOffset())) {
+            return null;
+        }
+        replica.markRead();
+        return replica;
     }
 
     /** Builds the response from the last result, and releases the result. */
@@ -192,7 +239,12 @@ final class FetchRead {
     private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
         List<NodeEndpoint> endpoints = new ArrayList<>();
         int copiedBytes = 0;
-        for (PartitionRead read : reads) {
+        for (int i = 0; i < replicas.length; i++) {
+            PartitionRead read = reads.get(i);
+            Partition partition = replicas[i];
+            if (throttle != null && partition != null) {
+                throttle.onSent(partition, wanted.get(i).fetchOffset(), read.bytes());
+            }
             boolean mayCopy = copiedBytes < MAX_COPIED_BYTES;
             copiedBytes += mayCopy && read.isSmall() ? read.bytes() : 0;
             FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);

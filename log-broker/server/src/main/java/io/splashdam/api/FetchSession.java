@@ -114,6 +114,7 @@ final class FetchSession {
         }
         boolean hasNews = response.recordsBytes() > 0
                 || response.hasDiverged()
+                || response.isRedirected()
                 || response.highWatermark() != entry.sentHighWatermark
                 || response.logStartOffset() != entry.sentLogStart;
         entry.sentHighWatermark = response.highWatermark();

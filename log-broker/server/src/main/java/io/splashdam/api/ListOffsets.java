@@ -13,6 +13,8 @@ import io.splashdam.shaded.kafka.common.message.ListOffsetsResponseData;
 import io.splashdam.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import io.splashdam.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import io.splashdam.wire.FetchRequest;
+import io.splashdam.wire.RequestedTopic;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,8 @@ import org.slf4j.LoggerFactory;
  * with the greatest timestamp (KIP-734), and version 8 adds -4, the earliest local offset. Version 9 adds -5, the last
  * tiered offset, and version 11 adds -6, the earliest offset that is not uploaded yet. Both return the offset -1,
  * because there is no tiered storage. The timeout of version 10 is ignored for the same reason.
+ *
+ * <p>With the replica id -2, followers answer too, and the latest offset is the log end offset.
  */
 final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
     private static final long LATEST = -1;
@@ -38,8 +42,6 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
     private static final long EARLIEST_LOCAL = -4;
     private static final long LATEST_TIERED = -5;
     private static final long EARLIEST_PENDING_UPLOAD = -6;
-
-    private static final int CONSUMER = -1;
 
     private static final Logger log = LoggerFactory.getLogger(ListOffsets.class);
 
@@ -53,7 +55,6 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
     public CompletionStage<? extends ApiMessage> handle(ListOffsetsRequestData request, RequestContext requestContext) {
         IsolationLevel isolation =
                 request.isolationLevel() == 1 ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
-        boolean isConsumer = request.replicaId() == CONSUMER;
         Map<String, ListOffsetsTopicResponse> topics = new LinkedHashMap<>();
         Map<TopicPartition, Long> counts = counts(request);
         for (ListOffsetsTopic topic : request.topics()) {
@@ -69,7 +70,7 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
                                                     topic.name(),
                                                     wanted,
                                                     isolation,
-                                                    isConsumer,
+                                                    request.replicaId(),
                                                     requestContext.version()));
                 }
             }
@@ -89,16 +90,13 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
     }
 
     private ListOffsetsPartitionResponse lookUp(
-            String topic,
-            ListOffsetsPartition wanted,
-            IsolationLevel isolationLevel,
-            boolean isConsumer,
-            short version) {
+            String topic, ListOffsetsPartition wanted, IsolationLevel isolationLevel, int replicaId, short version) {
+        boolean isConsumer = replicaId == FetchRequest.CONSUMER;
         if (!isKnown(wanted.timestamp(), version)) {
             return refused(wanted, ErrorCode.UNSUPPORTED_VERSION);
         }
-        Partition partition = context.partition(topic, wanted.partitionIndex());
-        if (partition == null) {
+        Partition partition = context.replica(RequestedTopic.named(topic), wanted.partitionIndex());
+        if (partition == null || !(partition.isLeader() || replicaId == FetchRequest.DEBUGGING_CONSUMER)) {
             return refused(wanted, context.errorOfMissing(topic, wanted.partitionIndex()));
         }
         ErrorCode error = partition.checkLeaderEpoch(wanted.currentLeaderEpoch());

@@ -54,6 +54,16 @@ final class PartitionRead {
     }
 
     /**
+     * Returns no records, but the replica that the consumer should read from (KIP-392).
+     *
+     * @param leader provides the offsets of the response; null if this broker is not the leader
+     */
+    static PartitionRead redirected(FetchRequest.FetchPartition wanted, int replicaId, @Nullable Partition leader) {
+        return new PartitionRead(
+                newResponse(wanted).preferredReadReplica(replicaId), wanted.fetchOffset(), leader, null);
+    }
+
+    /**
      * Reads a partition.
      *
      * @param from the partition
@@ -130,9 +140,10 @@ final class PartitionRead {
 
     /**
      * Returns whether the client should get the response now, because the partition has an error or a diverging log.
+     * Only a leader redirects at once. A consumer would otherwise spin between two brokers that disagree about the ISR.
      */
     boolean isUrgent() {
-        return !response.error().isNone() || response.hasDiverged();
+        return !response.error().isNone() || response.hasDiverged() || (response.isRedirected() && partition != null);
     }
 
     /**

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
  * that have changed. Used by one thread at a time, because a request is only sent after the previous response.
  */
 final class FetchConnection implements LeaderConnection {
-    private static final short FETCH_VERSION = 17;
+    private static final short FETCH_VERSION = 18;
     private static final short LIST_OFFSETS_VERSION = 7;
     private static final int NO_SESSION = 0;
     private static final long LATEST = -1;
@@ -100,7 +100,8 @@ final class FetchConnection implements LeaderConnection {
                         .setFetchOffset(position.offset())
                         .setLastFetchedEpoch(position.lastFetchedEpoch())
                         .setLogStartOffset(position.logStartOffset())
-                        .setPartitionMaxBytes(config.partitionMaxBytes()));
+                        .setHighWatermark(position.highWatermark())
+                        .setPartitionMaxBytes(Math.min(position.maxBytes(), config.partitionMaxBytes())));
     }
 
     private void onResponse(FetchResponseData response, ByteBuf frame, Callback callback) {

@@ -37,6 +37,12 @@ public record FetchRequest(
         List<FetchPartition> partitions,
         List<ForgottenPartition> forgotten,
         String rackId) {
+    /** The replica id of consumers, also in ListOffsets. */
+    public static final int CONSUMER = -1;
+
+    /** The replica id of tools that compare replicas, also in ListOffsets. Followers serve it too. */
+    public static final int DEBUGGING_CONSUMER = -2;
+
     static final short FIRST_FLEXIBLE = 12;
 
     /** First version that identifies topics by id instead of name. */

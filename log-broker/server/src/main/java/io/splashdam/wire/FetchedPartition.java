@@ -157,6 +157,11 @@ public final class FetchedPartition {
         return logStartOffset;
     }
 
+    /** Returns whether the client is sent to another replica. */
+    public boolean isRedirected() {
+        return preferredReadReplica >= 0;
+    }
+
     /** Returns whether {@link #diverging} was called. */
     public boolean hasDiverged() {
         return divergingEpoch >= 0 || divergingEndOffset >= 0;
