@@ -1,32 +1,35 @@
 package io.splashdam.cli.cluster;
 
+import io.splashdam.cli.layout.ClusterReader;
 import io.splashdam.cli.shell.CommandFailure;
 import io.splashdam.cli.shell.ConnectOptions;
 import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.Json;
 import io.splashdam.cli.shell.OutputOptions;
+import io.splashdam.cli.shell.Polling;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.TimeoutOption;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Implements {@code splashdam cluster}, which shows the state of a cluster on one screen. */
 @Command(
         name = "cluster",
-        description = "Show the brokers, the controller quorum, and partitions that are under-replicated or offline.",
+        description = "Show the health and balance of the cluster, and what to do about them.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam cluster",
             "  splashdam cluster -b node1:9092,node2:9092,node3:9092 -o json",
             "  until splashdam cluster; do sleep 1; done    # before restarting the next node",
+            "  splashdam cluster --unregister 3",
             "",
             "Exit code 0: the cluster is healthy; 1: it has a problem; 4: no broker responds."
         })
 public final class ClusterCommand implements Callable<Integer> {
-    /** A single request gets this fraction of the timeout, so that there is time to ask another broker. */
-    private static final int ATTEMPTS = 4;
 
     private final Terminal terminal;
 
@@ -39,6 +42,12 @@ public final class ClusterCommand implements Callable<Integer> {
     @Mixin
     private TimeoutOption timeout = new TimeoutOption();
 
+    @Option(
+            names = "--unregister",
+            paramLabel = "ID",
+            description = "Remove a stopped node without replicas from the brokers and voters.")
+    private @Nullable Integer unregister;
+
     /** Creates the command. */
     public ClusterCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -46,10 +55,23 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        int requestTimeoutMs = Math.max(1, timeout.ms() / ATTEMPTS);
+        return unregister == null ? show() : remove(unregister);
+    }
+
+    private int remove(int id) {
+        try (Admin admin = connect.admin(timeout.ms());
+                var polling = new Polling(terminal)) {
+            var cluster = new ClusterReader(admin, connect.bootstrap());
+            output.report(terminal, "unregistered", polling.get(() -> NodeRemoval.run(cluster, id)));
+        }
+        return ExitCode.OK.number();
+    }
+
+    private int show() {
         ClusterStatus status;
-        try (Admin admin = connect.admin(timeout.ms(), requestTimeoutMs)) {
-            status = new ClusterAdmin(admin, connect.bootstrap(), requestTimeoutMs).status();
+        try (Admin admin = connect.admin(timeout.ms(), timeout.requestMs())) {
+            var cluster = new ClusterReader(admin, connect.bootstrap());
+            status = ClusterStatus.of(new ClusterAdmin(cluster, timeout.requestMs()).observe());
         }
         if (output.isJson()) {
             terminal.out().println(Json.line(status));

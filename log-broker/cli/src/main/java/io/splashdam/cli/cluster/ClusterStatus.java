@@ -1,9 +1,9 @@
 package io.splashdam.cli.cluster;
 
+import io.splashdam.cli.layout.PartitionState;
+import io.splashdam.cli.layout.Reassignment;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,15 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param underReplicated partitions with a leader, of which some replicas are not in sync
  * @param offline partitions without a leader, or whose leader does not respond
  * @param problems one phrase for each problem; empty if the cluster is healthy
+ * @param advice what to do about the problems, and about risks that do not affect the exit code
  */
 record ClusterStatus(
         String clusterId,
         List<BrokerRow> brokers,
         QuorumStatus quorum,
         int partitionCount,
-        List<PartitionRow> underReplicated,
-        List<PartitionRow> offline,
-        List<String> problems) {
+        List<PartitionState> underReplicated,
+        List<PartitionState> offline,
+        List<Reassignment> reassignments,
+        Skew skew,
+        List<String> problems,
+        List<Advisor.Advice> advice) {
     /** The broker responds and is not fenced. */
     static final String ONLINE = "online";
 
@@ -30,33 +34,40 @@ record ClusterStatus(
     /** The broker does not respond, but is not fenced. Without a controller, brokers are never fenced. */
     static final String UNREACHABLE = "unreachable";
 
-    /** A broker, with the numbers of partitions that it leads and stores. */
-    record BrokerRow(int id, String address, @Nullable String rack, String state, long leaders, long replicas) {}
-
-    /** A partition. {@code leader} is -1 if it has none; {@code elr} are the eligible leader replicas (KIP-966). */
-    record PartitionRow(
-            String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr, List<Integer> elr) {}
-
-    static ClusterStatus of(
-            String clusterId, List<BrokerRow> brokers, QuorumStatus quorum, List<PartitionRow> partitions) {
-        List<String> problems = new ArrayList<>(quorum.problems());
-        Set<Integer> online = new HashSet<>();
-        for (BrokerRow broker : brokers) {
-            if (broker.state().equals(ONLINE)) {
-                online.add(broker.id());
-            } else {
-                problems.add("broker " + broker.id() + " is " + broker.state());
-            }
+    /** A broker, with the numbers of partitions that it leads and stores. {@code bytes} is null if it is not known. */
+    record BrokerRow(
+            int id,
+            String address,
+            @Nullable String rack,
+            String state,
+            long leaders,
+            long replicas,
+            @Nullable Long bytes) {
+        boolean online() {
+            return state.equals(ONLINE);
         }
-        List<PartitionRow> offline =
-                partitions.stream().filter(p -> !online.contains(p.leader())).toList();
-        List<PartitionRow> underReplicated = partitions.stream()
-                .filter(p -> online.contains(p.leader()))
-                .filter(p -> p.isr().size() < p.replicas().size() || !online.containsAll(p.isr()))
-                .toList();
+    }
+
+    static ClusterStatus of(Observation cluster) {
+        List<String> problems = new ArrayList<>(cluster.quorum().problems());
+        cluster.brokers().stream()
+                .filter(broker -> !broker.online())
+                .forEach(broker -> problems.add("broker " + broker.id() + " is " + broker.state()));
+        List<PartitionState> offline = cluster.offline();
+        List<PartitionState> underReplicated = cluster.underReplicated();
         addCount(problems, offline.size(), "offline");
         addCount(problems, underReplicated.size(), "under-replicated");
-        return new ClusterStatus(clusterId, brokers, quorum, partitions.size(), underReplicated, offline, problems);
+        return new ClusterStatus(
+                cluster.clusterId(),
+                cluster.brokers(),
+                cluster.quorum(),
+                cluster.partitions().size(),
+                underReplicated,
+                offline,
+                List.copyOf(cluster.reassignments().values()),
+                Skew.of(cluster.brokers()),
+                problems,
+                Advisor.of(cluster));
     }
 
     private static void addCount(List<String> problems, int count, String state) {

@@ -1,15 +1,15 @@
 package io.splashdam.cli.cluster;
 
 import io.splashdam.cli.cluster.ClusterStatus.BrokerRow;
-import io.splashdam.cli.cluster.ClusterStatus.PartitionRow;
+import io.splashdam.cli.layout.PartitionState;
 import io.splashdam.cli.shell.Table;
+import io.splashdam.cli.shell.Words;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the state of a cluster as a summary and up to three tables. */
+/** Prints the state of a cluster as a summary, up to three tables, and advice. */
 final class ClusterTables {
     /** Keeps the output on one screen. */
     private static final int MAX_PARTITION_ROWS = 10;
@@ -25,13 +25,23 @@ final class ClusterTables {
                 "cluster     " + status.clusterId() + (status.problems().isEmpty() ? ", healthy" : ", not healthy"));
         out.println("controller  " + controller(status.quorum()));
         out.printf(
-                "partitions  %d, %d under-replicated, %d offline%n",
+                "partitions  %d, %d under-replicated, %d offline%s%n",
                 status.partitionCount(),
                 status.underReplicated().size(),
-                status.offline().size());
+                status.offline().size(),
+                status.reassignments().isEmpty()
+                        ? ""
+                        : ", " + status.reassignments().size() + " moving");
+        if (status.brokers().size() > 1) {
+            Skew skew = status.skew();
+            out.printf(
+                    "skew        leaders +%d%%, replicas +%d%%, bytes +%d%% (highest broker against the mean)%n",
+                    skew.leadersPercent(), skew.replicasPercent(), skew.bytesPercent());
+        }
         printBrokers(status.brokers());
         printQuorum(status.quorum());
         printPartitions(status);
+        status.advice().forEach(advice -> out.printf("%n%s%n  -> %s%n", advice.finding(), advice.remedy()));
     }
 
     private static String controller(QuorumStatus quorum) {
@@ -45,8 +55,9 @@ final class ClusterTables {
     }
 
     private void printBrokers(List<BrokerRow> brokers) {
-        var table = new Table("BROKER", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS");
-        brokers.forEach(b -> table.row(b.id(), b.address(), text(b.rack()), b.state(), b.leaders(), b.replicas()));
+        var table = new Table("BROKER", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "BYTES");
+        brokers.forEach(b ->
+                table.row(b.id(), b.address(), text(b.rack()), b.state(), b.leaders(), b.replicas(), text(b.bytes())));
         printTable(table);
     }
 
@@ -57,20 +68,20 @@ final class ClusterTables {
     }
 
     private void printPartitions(ClusterStatus status) {
-        List<PartitionRow> all = new ArrayList<>(status.offline());
+        List<PartitionState> all = new ArrayList<>(status.offline());
         all.addAll(status.underReplicated());
         var table = new Table("TOPIC", "PARTITION", "STATE", "LEADER", "REPLICAS", "IN-SYNC", "ELIGIBLE");
         for (int i = 0; i < Math.min(all.size(), MAX_PARTITION_ROWS); i++) {
-            PartitionRow p = all.get(i);
+            PartitionState p = all.get(i);
             String state = i < status.offline().size() ? "offline" : "under-replicated";
             table.row(
                     p.topic(),
                     p.partition(),
                     state,
                     p.leader() < 0 ? "none" : p.leader(),
-                    joined(p.replicas()),
-                    joined(p.isr()),
-                    joined(p.elr()));
+                    Words.ids(p.replicas()),
+                    Words.ids(p.isr()),
+                    Words.ids(p.elr()));
         }
         printTable(table);
         if (all.size() > MAX_PARTITION_ROWS) {
@@ -87,9 +98,5 @@ final class ClusterTables {
 
     private static String text(@Nullable Object value) {
         return value == null ? "" : value.toString();
-    }
-
-    private static String joined(List<Integer> ids) {
-        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

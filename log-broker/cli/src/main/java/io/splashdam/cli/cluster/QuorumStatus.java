@@ -26,6 +26,7 @@ record QuorumStatus(String state, int leader, long epoch, long highWatermark, Li
     static final String UNKNOWN = "unknown";
 
     private static final String FOLLOWER = "follower";
+    private static final String OBSERVER = "observer";
 
     /** A running voter fetches at least twice a second, also if nothing changes. */
     private static final long MAX_LAG_MS = 5_000;
@@ -61,7 +62,7 @@ record QuorumStatus(String state, int leader, long epoch, long highWatermark, Li
                 .orElseThrow();
         List<Member> members = new ArrayList<>();
         for (ReplicaState replica : all) {
-            String role = quorum.voters().contains(replica) ? FOLLOWER : "observer";
+            String role = quorum.voters().contains(replica) ? FOLLOWER : OBSERVER;
             members.add(member(replica, replica.equals(leader) ? "leader" : role, leader));
         }
         members.sort(Comparator.comparingInt(Member::id));
@@ -77,6 +78,19 @@ record QuorumStatus(String state, int leader, long epoch, long highWatermark, Li
                 role,
                 replica.logEndOffset() < 0 ? null : leader.logEndOffset() - replica.logEndOffset(),
                 caughtUpMs < 0 ? null : Math.max(0, nowMs - caughtUpMs));
+    }
+
+    long voterCount() {
+        return voters().count();
+    }
+
+    /** Returns whether a node is a voter that has fetched recently. */
+    boolean isCurrentVoter(int id) {
+        return voters().anyMatch(member -> member.id() == id && !member.isBehind());
+    }
+
+    private Stream<Member> voters() {
+        return members.stream().filter(member -> !member.role().equals(OBSERVER));
     }
 
     List<String> problems() {

@@ -2,7 +2,8 @@
  * The command {@code splashdam cluster}, which shows whether a cluster is healthy. It runs on the command's thread.
  *
  * <pre>
- *   ClusterCommand (options) ─► ClusterAdmin ─► ClusterStatus, QuorumStatus ─► ClusterTables or JSON
+ *   ClusterCommand (options) ─► ClusterAdmin ─► Observation ─► Advisor, ClusterStatus ─► ClusterTables or JSON
+ *            └─► NodeRemoval
  * </pre>
  */
 @NullMarked

@@ -16,11 +16,13 @@ import org.apache.kafka.common.errors.InvalidGroupIdException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions of Kafka's clients to failures with an exit code and a readable message. */
 public final class KafkaFailures {
@@ -41,6 +43,16 @@ public final class KafkaFailures {
             throw new CommandFailure(ExitCode.FAILED, "interrupted while " + operation, "");
         } catch (ExecutionException e) {
             throw of(e, operation, bootstrap);
+        }
+    }
+
+    /** Waits for the future, and returns its exception, or null if it succeeds. */
+    public static @Nullable Throwable failureOf(KafkaFuture<?> future) {
+        try {
+            future.toCompletionStage().toCompletableFuture().join();
+            return null;
+        } catch (CompletionException e) {
+            return unwrap(e);
         }
     }
 
@@ -93,7 +105,8 @@ public final class KafkaFailures {
         }
         if (cause instanceof org.apache.kafka.common.errors.TimeoutException
                 || cause instanceof TimeoutException
-                || cause instanceof DisconnectException) {
+                || cause instanceof DisconnectException
+                || cause instanceof NotControllerException) {
             return ExitCode.UNREACHABLE;
         }
         return ExitCode.FAILED;

@@ -36,6 +36,16 @@ public final class Table {
         return rows.isEmpty();
     }
 
+    /** Prints the headings and the first rows. Refers to {@code -o json} if there are more. */
+    public void print(PrintStream out, int maxRows) {
+        var first = new Table(headings.toArray(String[]::new));
+        first.rows.addAll(rows.subList(0, Math.min(maxRows, rows.size())));
+        first.print(out);
+        if (rows.size() > maxRows) {
+            out.println("and " + (rows.size() - maxRows) + " more; -o json lists all");
+        }
+    }
+
     /** Prints the headings and all rows. */
     public void print(PrintStream out) {
         int columns = headings.size();

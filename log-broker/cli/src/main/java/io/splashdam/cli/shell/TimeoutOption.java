@@ -4,6 +4,8 @@ import picocli.CommandLine.Option;
 
 /** Defines the option that limits how long a command waits for a response of the broker. */
 public final class TimeoutOption {
+    private static final int ATTEMPTS = 4;
+
     @Option(
             names = {"--timeout-ms", "--timeout"},
             paramLabel = "MS",
@@ -16,5 +18,10 @@ public final class TimeoutOption {
             throw CommandFailure.usage("--timeout-ms " + timeoutMs + " is too small", "it must be at least 1");
         }
         return timeoutMs;
+    }
+
+    /** Returns the milliseconds for a single request, which leave time to ask another broker. */
+    public int requestMs() {
+        return Math.max(1, ms() / ATTEMPTS);
     }
 }

@@ -11,9 +11,6 @@ import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.TimeText;
 import io.splashdam.cli.shell.TimeoutOption;
 import io.splashdam.cli.shell.TopicOffsets;
-import io.splashdam.failure.FailureText;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -137,7 +134,7 @@ public final class DeleteRecordsCommand implements Callable<Integer> {
 
     private Map<TopicPartition, Long> wanted(TopicOffsets offsets) {
         if (before.file != null) {
-            return fromFile(before.file);
+            return OffsetsFile.read(before.file);
         }
         var wanted = new TreeMap<TopicPartition, Long>(TopicOffsets.BY_NAME);
         topics.forEach(text -> offsets.partitions(text).forEach(p -> wanted.put(p, -1L)));
@@ -153,15 +150,6 @@ public final class DeleteRecordsCommand implements Callable<Integer> {
             wanted.replaceAll((partition, end) -> offset);
         }
         return wanted;
-    }
-
-    private static Map<TopicPartition, Long> fromFile(Path file) {
-        try {
-            return OffsetsFile.parse(Files.readString(file), file.toString());
-        } catch (IOException e) {
-            throw CommandFailure.notFound(
-                    "cannot read " + file + " (" + FailureText.of(e) + ")", "check --offset-json-file");
-        }
     }
 
     private List<DeletedRange> plan(

@@ -3,7 +3,7 @@
  * are deleted.
  *
  * <pre>
- *   DeleteRecordsCommand (options) ─┬► OffsetsFile (pure: Kafka's JSON) ──┬► plan ─► Admin ─► table or JSON
+ *   DeleteRecordsCommand (options) ─┬► OffsetsFile (Kafka's JSON) ────────┬► plan ─► Admin ─► table or JSON
  *                                   └► TopicOffsets (by time, or latest) ─┘
  * </pre>
  */

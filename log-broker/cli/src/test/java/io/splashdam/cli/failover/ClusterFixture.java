@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.cli.CommandRun;
 import io.splashdam.cli.failover.NodeProcess.Roles;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.requests.MetadataResponse.PartitionMetadata;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +70,24 @@ abstract class ClusterFixture {
         CommandRun run = run(line);
         assertThat(run.exitCode()).as("%s: %s", line, run).isZero();
         return run.out();
+    }
+
+    /** Creates a partition of 8 MB, which takes several fetches to copy. A throttle lets the first one pass. */
+    void createLargeTopic(String name, List<Integer> replicas) throws Exception {
+        cluster.create(new NewTopic(name, Map.of(0, replicas)));
+        try (var producer =
+                new KafkaProducer<>(cluster.clientConfig(Map.of()), new LongSerializer(), new ByteArraySerializer())) {
+            for (int i = 0; i < 40; i++) {
+                producer.send(new ProducerRecord<>(name, new byte[200_000])).get();
+            }
+        }
+    }
+
+    void awaitNoThrottle() {
+        Eventually.holds(
+                "no throttle is left",
+                () -> assertThat(output("topics --describe") + output("configs --describe --entity-type brokers"))
+                        .doesNotContain("throttled"));
     }
 
     /** Writes a value to each partition of a topic. */

@@ -66,7 +66,7 @@ enum Product {
         return output;
     }
 
-    private static List<String> java(String heap, String classPath) {
+    static List<String> java(String heap, String classPath) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ArrayList<>(
                 List.of(java, "-Xmx" + heap, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath));

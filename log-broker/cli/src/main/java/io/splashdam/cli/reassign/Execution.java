@@ -1,0 +1,135 @@
+package io.splashdam.cli.reassign;
+
+import io.splashdam.cli.layout.ClusterReader;
+import io.splashdam.cli.layout.ReplicaSizes;
+import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.cli.shell.Polling;
+import io.splashdam.cli.shell.Words;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
+
+/** Starts, awaits and cancels reassignments. Each request is idempotent, and is repeated if a broker or the controller fails. */
+final class Execution {
+    static final String HOW_TO_CONTINUE =
+            "`splashdam reassign --verify --wait` waits for the end and removes throttles, and --cancel reverts unfinished moves";
+
+    private static final long POLL_MS = 250;
+    private static final int POLLS_PER_PROGRESS_LINE = 8;
+
+    private final ClusterReader cluster;
+    private final Polling polling;
+    private final PrintStream err;
+    private final Throttle throttle;
+
+    Execution(ClusterReader cluster, Polling polling, PrintStream err) {
+        this.cluster = cluster;
+        this.polling = polling;
+        this.err = err;
+        throttle = new Throttle(cluster);
+    }
+
+    void throttle(List<Move> moves, long bytesPerSecond) {
+        polling.run(() -> throttle.apply(moves, bytesPerSecond));
+    }
+
+    void removeThrottles(Predicate<TopicPartition> isSelected) {
+        if (polling.get(() -> throttle.release(isSelected))) {
+            err.println("removed the throttles of the reassignments that have ended");
+        }
+    }
+
+    void start(List<Move> moves) {
+        if (polling.isStopped()) {
+            throw new CommandFailure(ExitCode.FAILED, "stopped before any reassignment was started", "");
+        }
+        polling.runInBatches(
+                moves, batch -> alter(batch, move -> Optional.of(new NewPartitionReassignment(move.to()))));
+    }
+
+    void cancel(List<Move> moves) {
+        polling.runInBatches(moves, batch -> alter(batch, move -> Optional.empty()));
+    }
+
+    private void alter(List<Move> moves, Function<Move, Optional<NewPartitionReassignment>> change) {
+        var request = moves.stream().collect(Collectors.toMap(Move::id, change));
+        cluster.admin().alterPartitionReassignments(request).values().forEach((id, result) -> {
+            if (ClusterReader.exists(result)
+                    && !(KafkaFailures.failureOf(result) instanceof NoReassignmentInProgressException)) {
+                cluster.await(result, "changing the reassignment of " + id);
+            }
+        });
+    }
+
+    /** Blocks until none of the partitions is being reassigned, and prints the progress. */
+    void await(List<Move> moves) {
+        for (long polls = 1; ; polls++) {
+            Set<TopicPartition> running = polling.get(cluster::reassignments).keySet();
+            List<Move> left =
+                    moves.stream().filter(move -> running.contains(move.id())).toList();
+            if (left.isEmpty()) {
+                return;
+            }
+            if (polls % POLLS_PER_PROGRESS_LINE == 0) {
+                printProgress(moves.size(), left);
+            }
+            if (!polling.pause(POLL_MS)) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "stopped waiting, but the cluster continues with " + Words.count(left.size(), "partition"),
+                        HOW_TO_CONTINUE);
+            }
+        }
+    }
+
+    private void printProgress(int total, List<Move> left) {
+        List<Integer> online = polling.get(cluster::onlineBrokers);
+        ReplicaSizes sizes = cluster.sizes(online);
+        long bytes = left.stream()
+                .mapToLong(move -> move.bytesToCopy(sizes) - move.bytesCopied(sizes))
+                .sum();
+        List<Integer> down = left.stream()
+                .flatMap(move -> move.adding().stream())
+                .filter(id -> !online.contains(id))
+                .distinct()
+                .toList();
+        err.println(
+                (total - left.size()) + " of " + Words.count(total, "partition") + " complete, " + Words.bytes(bytes)
+                        + " left to copy" + (down.isEmpty() ? "" : "; waiting for the fenced brokers " + down));
+    }
+
+    /** The controller keeps a leader that remains a replica. A partition whose election fails keeps its leader too. */
+    void electPreferredLeaders(List<Move> moves) {
+        polling.runInBatches(
+                moves,
+                batch -> cluster.await(
+                        cluster.admin()
+                                .electLeaders(ElectionType.PREFERRED, Move.ids(batch))
+                                .partitions(),
+                        "electing preferred leaders"));
+    }
+
+    /** Compares the cluster with the moves. It is read again for a while if any partition has a transient state. */
+    Report report(List<Move> moves, ReplicaSizes sizes, boolean isCancelled) {
+        return polling.readUntil(
+                () -> {
+                    var running = cluster.reassignments();
+                    var partitions = cluster.partitionsOfTopicsIn(Move.ids(moves));
+                    return Report.of(
+                            moves,
+                            sizes,
+                            move -> MoveState.of(move, running.get(move.id()), partitions.get(move.id()), isCancelled));
+                },
+                report -> report.in(MoveState.DIFFERENT).isEmpty());
+    }
+}
