@@ -110,10 +110,7 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
         int groupShards = offsets == null ? broker.config().group().offsetsTopicPartitions() : offsets.partitions();
         int transactionShards = states == null ? broker.config().transaction().topicPartitions() : states.partitions();
         Coordinators all = new Coordinators(
-                broker,
-                ShardPartitioner.ofSingleNode(groupShards),
-                ShardPartitioner.ofSingleNode(transactionShards),
-                null);
+                broker, ShardPartitioner.of(groupShards), ShardPartitioner.of(transactionShards), null);
         ShardLog offsetsLog = all.singleNodeLog(ClusterImage.OFFSETS_TOPIC, topics::findOrCreateOffsets);
         for (int number = 0; number < groupShards; number++) {
             all.groups.elect(number, offsets == null ? 0 : image.leaderEpoch(offsets), offsetsLog);

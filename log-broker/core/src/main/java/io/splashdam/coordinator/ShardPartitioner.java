@@ -17,16 +17,12 @@ public interface ShardPartitioner {
     static ShardPartitioner ofCluster(Supplier<ClusterImage> image, String internalTopic) {
         return key -> {
             TopicImage topic = image.get().topic(internalTopic);
-            int hash = key.hashCode();
-            return topic == null ? NO_PARTITION : (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % topic.partitions();
+            return topic == null ? NO_PARTITION : of(topic.partitions()).partitionFor(key);
         };
     }
 
-    /**
-     * Returns the mapping of a single node. It differs from Kafka's for negative hash codes, and existing data
-     * directories depend on it (ADR 24).
-     */
-    static ShardPartitioner ofSingleNode(int partitions) {
-        return key -> (key.hashCode() & Integer.MAX_VALUE) % partitions;
+    /** Returns Kafka's mapping for a topic with this number of partitions. */
+    static ShardPartitioner of(int partitions) {
+        return key -> (key.hashCode() == Integer.MIN_VALUE ? 0 : Math.abs(key.hashCode())) % partitions;
     }
 }

@@ -511,10 +511,10 @@ final class WholeTransactionSimulation {
         DefectiveRing seenRing = new DefectiveRing(ring, defect);
         BrokerConfig settings = BrokerConfig.defaults();
         GroupCoordinator groups = new GroupCoordinator(
-                settings.group(), ShardPartitioner.ofSingleNode(2), 1_000_000, random, GroupListener.NONE, () -> image);
+                settings.group(), ShardPartitioner.of(2), 1_000_000, random, GroupListener.NONE, () -> image);
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
-                ShardPartitioner.ofSingleNode(2),
+                ShardPartitioner.of(2),
                 1_000_000,
                 (markers, term) -> CompletableFuture.completedFuture(Set.of()),
                 () -> CompletableFuture.completedFuture(nextProducerId++),

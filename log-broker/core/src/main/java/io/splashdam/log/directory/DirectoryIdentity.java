@@ -19,11 +19,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
  * before all other files.
+ *
+ * @param hasMisplacedKeys whether the internal topics may still have keys where a single node of format 1 stored them
  */
-record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated) {
+record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated, boolean hasMisplacedKeys) {
     static final String FILE = "splashdam.properties";
 
-    private static final int FORMAT = 1;
+    /** Since format 2, a single node hashes group ids and transactional ids like Kafka (ADR 24). */
+    private static final int FORMAT = 2;
+
+    /** Clusters have always used Kafka's hash. Their format is unchanged, so that an update can be rolled back. */
+    private static final int CLUSTER_FORMAT = 1;
 
     /** A file that Apache Kafka writes to each of its data directories. */
     private static final String OF_KAFKA = "meta.properties";
@@ -43,7 +49,11 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
     static DirectoryIdentity of(Disk disk, LogDirectoryConfig config, RandomGenerator random) throws IOException {
         ByteBuffer bytes = LogFiles.read(disk, FILE);
         if (bytes.hasRemaining()) {
-            return read(disk, StandardCharsets.UTF_8.decode(bytes).toString(), config);
+            DirectoryIdentity stored =
+                    read(disk, StandardCharsets.UTF_8.decode(bytes).toString(), config);
+            return config.isReplicated() && !stored.isReplicated
+                    ? stored.replicated().write(disk)
+                    : stored;
         }
         if (disk.exists(CheckpointFile.PATH)) {
             throw new CorruptLogException(FILE, 0, "the directory contains data, but this file is missing");
@@ -52,18 +62,30 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         if (clusterId == null) {
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
-        DirectoryIdentity identity =
-                new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated());
-        LogFiles.replace(disk, FILE, ByteBuffer.wrap(identity.text().getBytes(StandardCharsets.UTF_8)));
+        return new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated(), false)
+                .write(disk);
+    }
+
+    private DirectoryIdentity replicated() {
+        return new DirectoryIdentity(clusterId, nodeId, journalId, true, hasMisplacedKeys);
+    }
+
+    DirectoryIdentity withMisplacedKeys(boolean isSet) {
+        return new DirectoryIdentity(clusterId, nodeId, journalId, isReplicated, isSet);
+    }
+
+    /** Replaces the file, and returns this object. */
+    DirectoryIdentity write(Disk disk) throws IOException {
+        LogFiles.replace(disk, FILE, ByteBuffer.wrap(text().getBytes(StandardCharsets.UTF_8)));
         disk.forceDirectory("");
-        return identity;
+        return this;
     }
 
     private String text() {
         return "# Identifies the owner of this data directory. Do not edit.\n"
-                + "format.version=" + FORMAT + "\ncluster.id=" + clusterId
+                + "format.version=" + (isReplicated ? CLUSTER_FORMAT : FORMAT) + "\ncluster.id=" + clusterId
                 + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n"
-                + (isReplicated ? "replicated=true\n" : "");
+                + (isReplicated ? "replicated=true\n" : "") + (hasMisplacedKeys ? "misplaced.keys=true\n" : "");
     }
 
     private static DirectoryIdentity read(Disk disk, String text, LogDirectoryConfig config) throws IOException {
@@ -92,7 +114,9 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
             throw new DirectoryUnusableException("data=" + disk + " holds replicas of cluster.id=" + clusterId
                     + ", which a single node cannot serve: choose another directory");
         }
-        return new DirectoryIdentity(clusterId, nodeId, number(properties, "journal.id"), isReplicated);
+        boolean hasMisplacedKeys = (format == 1 && !isReplicated) || properties.containsKey("misplaced.keys");
+        return new DirectoryIdentity(
+                clusterId, nodeId, number(properties, "journal.id"), isReplicated, hasMisplacedKeys);
     }
 
     private static long number(Properties properties, String key) throws CorruptLogException {

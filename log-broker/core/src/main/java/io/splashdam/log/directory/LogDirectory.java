@@ -62,7 +62,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogDirectory implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogDirectory.class);
-    private static final String LOCK = "lock";
+
+    /** The file that a broker locks while it uses the directory. */
+    public static final String LOCK = "lock";
 
     private final Disk disk;
     private final DurabilitySteps durabilitySteps;
@@ -161,6 +163,16 @@ public final class LogDirectory implements AutoCloseable {
     /** Returns the node id that is stored in the directory. */
     public int nodeId() {
         return identity.nodeId();
+    }
+
+    /** Returns whether the internal topics could have keys in the wrong partitions when the directory was opened (ADR 24). */
+    public boolean hadMisplacedKeys() {
+        return identity.hasMisplacedKeys();
+    }
+
+    /** Stores whether keys still have to be moved. Versions that only read format 1 refuse the directory afterwards. */
+    public void storeMisplacedKeys(boolean areLeft) throws IOException {
+        identity.withMisplacedKeys(areLeft).write(disk);
     }
 
     /** Returns the file system of the directory. */

@@ -110,7 +110,7 @@ public final class GroupCoordinatorFixture {
                     shards.add(shard);
                     return shard;
                 }),
-                ShardPartitioner.ofSingleNode(partitions),
+                ShardPartitioner.of(partitions),
                 config.consumer(),
                 memory);
         for (int partition = 0; partition < partitions; partition++) {

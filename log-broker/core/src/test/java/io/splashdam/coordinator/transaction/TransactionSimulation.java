@@ -52,7 +52,7 @@ final class TransactionSimulation {
         TransactionConfig defaults = BrokerConfig.defaults().transaction();
         coordinator = new TransactionCoordinator(
                 defaults,
-                ShardPartitioner.ofSingleNode(PARTITIONS),
+                ShardPartitioner.of(PARTITIONS),
                 1_000_000,
                 this::write,
                 () -> CompletableFuture.completedFuture(nextProducerId++),

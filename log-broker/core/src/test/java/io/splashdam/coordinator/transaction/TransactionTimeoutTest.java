@@ -22,7 +22,7 @@ class TransactionTimeoutTest {
     private final MemoryShardLog log = new MemoryShardLog(1);
     private final TransactionCoordinator coordinator = new TransactionCoordinator(
             BrokerConfig.defaults().transaction(),
-            ShardPartitioner.ofSingleNode(1),
+            ShardPartitioner.of(1),
             1_000_000,
             (markers, term) -> CompletableFuture.completedFuture(Set.of()),
             () -> CompletableFuture.completedFuture(7L),

@@ -119,7 +119,7 @@ class FaultTest {
     void aDirectoryWithANewerFormatIsRejected() throws IOException {
         new LogFixture(new FileDisk(root), LogFixture.FSYNC).directory.close();
         Path identity = root.resolve("splashdam.properties");
-        Files.writeString(identity, Files.readString(identity).replace("format.version=1", "format.version=9"));
+        Files.writeString(identity, Files.readString(identity).replace("format.version=2", "format.version=9"));
         assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
                 .isInstanceOf(DirectoryUnusableException.class)
                 .hasMessageContaining("format.version=9");
