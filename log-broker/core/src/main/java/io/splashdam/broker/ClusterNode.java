@@ -5,6 +5,7 @@ import io.splashdam.config.BrokerConfig;
 import io.splashdam.log.LogDirectoryConfig;
 import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.partition.LeadershipListener;
+import io.splashdam.quorum.LocalQuorum;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.Objects;
@@ -42,6 +43,7 @@ final class ClusterNode implements NodeMode {
     @Override
     public Loaded load(LogDirectory opened, Supplier<ClusterImage> published) throws IOException {
         directory = opened;
+        LocalQuorum.delete(opened.disk());
         peers = Broker.loadService(Peers.Factory.class, "connect to other brokers")
                 .open(config, controlPlane.interBrokerListener(), published);
         toClose.push(peers);

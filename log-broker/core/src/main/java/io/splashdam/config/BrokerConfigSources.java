@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the settings of a broker from several sources, and remembers the source of each value for error messages. In
@@ -48,6 +49,8 @@ public final class BrokerConfigSources {
     private final Map<String, SourcedValue> environment = new HashMap<>();
     private final Map<String, SourcedValue> flags = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+
+    private boolean hasQuorumFlag;
 
     private record SourcedValue(String value, String origin) {}
 
@@ -169,6 +172,21 @@ public final class BrokerConfigSources {
     }
 
     /**
+     * Adds the options {@code --quorum} and {@code --join}; each is null if it is not given. They make the node part of a
+     * cluster, even if the other sources are Kafka's settings for a single node.
+     */
+    public BrokerConfigSources cluster(@Nullable String quorum, @Nullable String join) {
+        if (quorum != null) {
+            hasQuorumFlag = true;
+            flag(Roles.VOTERS, quorum, "--quorum");
+            flags.putIfAbsent(Roles.BOOTSTRAP_SERVERS, new SourcedValue("", "--quorum"));
+        } else if (join != null) {
+            flag(Roles.KEY, "broker", "--join");
+        }
+        return join == null ? this : flag(Roles.BOOTSTRAP_SERVERS, join, "--join");
+    }
+
+    /**
      * Returns the configuration from all sources.
      *
      * @throws ConfigException if settings are invalid or unknown. The message lists all of them with their sources, in
@@ -189,6 +207,10 @@ public final class BrokerConfigSources {
             values.put(key, found.value());
             origins.put(key, found.origin());
         });
+        List<String> roles = Roles.list(values, Roles.KEY);
+        if (hasQuorumFlag && (roles.isEmpty() || Set.copyOf(roles).equals(Set.of("broker", "controller")))) {
+            values.put(Roles.KEY, Roles.BY_QUORUM);
+        }
         return BrokerConfig.of(values, origins, notes, machine);
     }
 }

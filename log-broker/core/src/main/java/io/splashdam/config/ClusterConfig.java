@@ -134,6 +134,16 @@ public final class ClusterConfig {
         return bootstrapServers.isEmpty() ? List.copyOf(voters.values()) : bootstrapServers;
     }
 
+    /**
+     * Returns whether this controller finds the other voters through {@link #bootstrapServers}, because it is the only one in
+     * {@link #voters}. Such a node never founds a cluster.
+     */
+    public boolean joinsAsVoter() {
+        return controllerListener != null
+                && voters.size() == 1
+                && !voters.values().containsAll(bootstrapServers);
+    }
+
     /** Returns {@code inter.broker.listener.name}. The default is PLAINTEXT, or else the first listener. */
     public String interBrokerListener() {
         return interBrokerListener;

@@ -16,6 +16,9 @@ enum Roles {
     static final String BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
     static final String LISTENER_NAMES = "controller.listener.names";
 
+    /** The value of {@link #KEY} with which even a single voter is a cluster. Kafka does not accept it. */
+    static final String BY_QUORUM = "";
+
     /**
      * Evaluates the settings.
      *
@@ -38,7 +41,8 @@ enum Roles {
             return BROKER;
         }
         // Kafka requires a quorum and a controller listener even for one node, so its files for one node contain both.
-        return addresses == 1 && foreign.containsKey(LISTENER_NAMES) ? SINGLE_NODE : BROKER_AND_CONTROLLER;
+        boolean isKafkasFile = foreign.containsKey(LISTENER_NAMES) && !BY_QUORUM.equals(foreign.get(KEY));
+        return addresses == 1 && isKafkasFile ? SINGLE_NODE : BROKER_AND_CONTROLLER;
     }
 
     /** Returns the elements of a setting that is a list. */

@@ -152,6 +152,11 @@ public final class LocalController implements Controller {
         return future;
     }
 
+    /** Returns the lowest producer id that has never been reserved. Must be called after the executor has stopped. */
+    public long firstUnreservedProducerId() {
+        return shard.nextProducerId();
+    }
+
     private long takeProducerId() throws IOException {
         if (nextProducerId == producerIdsEnd) {
             ProducerIdsReserved block = shard.reserveProducerIds(PRODUCER_ID_BLOCK);

@@ -51,6 +51,11 @@ public final class LocalQuorum implements MetadataQuorum {
         return new LocalQuorum(disk, file);
     }
 
+    /** Deletes the metadata log of a node that has become part of a cluster. Does nothing if there is none. */
+    public static void delete(Disk disk) throws IOException {
+        disk.deleteTree(DIRECTORY);
+    }
+
     @Override
     public void replay(Consumer<ByteBuffer> apply) throws IOException {
         ByteBuffer all = readAll();

@@ -11,6 +11,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterConfigTest {
     @Test
+    void clusterFlagsTakePrecedenceOverKafkasConfigurationForOneNode() {
+        Map<String, String> ofKafka = Map.of(
+                "KAFKA_PROCESS_ROLES", "broker,controller",
+                "KAFKA_CONTROLLER_LISTENER_NAMES", "CONTROLLER",
+                "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "localhost:9093");
+        var sources = new BrokerConfigSources().environment(ofKafka);
+
+        ClusterConfig first = sources.cluster("1@a:9093", null).load().cluster();
+        ClusterConfig joining = sources.cluster("1@a:9093", "b:9092").load().cluster();
+
+        assertThat(first.joinsAsVoter()).isFalse();
+        assertThat(joining.joinsAsVoter()).isTrue();
+    }
+
+    @Test
     void votersMakeANodeWithBothRoles() {
         BrokerConfig config = BrokerConfig.of(Map.of("node.id", "2", Roles.VOTERS, "1@a:9192, 2@[::1]:9192"));
         assertThat(config.cluster().isBroker()).isTrue();

@@ -20,6 +20,7 @@ import io.splashdam.kraft.formation.Discovery;
 import io.splashdam.kraft.formation.Formation;
 import io.splashdam.kraft.formation.JoinRefusedException;
 import io.splashdam.kraft.formation.QuorumDirectory;
+import io.splashdam.kraft.formation.SingleNodeConversion;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Ports;
@@ -67,6 +68,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         waiting = new Waiting(aborted);
         directory = components.add(new QuorumDirectory(disk, config.nodeId()));
         try {
+            convertSingleNode(disk, clock);
             directory.load();
             var discovery = new Discovery(cluster, directory, clock, waiting);
             ControllerListener listener = openListener(discovery);
@@ -92,8 +94,16 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                 .toString());
     }
 
+    private void convertSingleNode(Disk disk, InstantSource clock) throws Exception {
+        var conversion = new SingleNodeConversion(config, disk);
+        if (conversion.isRequested()) {
+            requireFreePorts();
+            conversion.run(clock);
+        }
+    }
+
     /** All ports are tried first, so that a node that cannot run does not become part of a cluster. */
-    private ControllerListener openListener(Discovery discovery) throws IOException {
+    private void requireFreePorts() throws IOException {
         for (ListenerConfig listener : config.network().listeners()) {
             Ports.requireFree(listener.bind());
         }
@@ -101,6 +111,14 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         if (console != null && cluster.isBroker()) {
             Ports.requireFree(console);
         }
+        ListenerConfig own = cluster.controllerListener();
+        if (own != null) {
+            Ports.requireFree(own.bind());
+        }
+    }
+
+    private ControllerListener openListener(Discovery discovery) throws IOException {
+        requireFreePorts();
         var listener = new ControllerListener(discovery::status);
         ListenerConfig own = cluster.controllerListener();
         if (own != null) {
@@ -142,7 +160,10 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         boolean joinsAsVoter = cluster.controllerListener() != null
                 && Boolean.parseBoolean(cluster.raftSettings().get(QuorumConfig.QUORUM_AUTO_JOIN_ENABLE_CONFIG));
         if (joinsAsVoter) {
+            raft.setAutoJoin(true);
             VoterAdmission.await(raft.identity().requiredDirectoryId(), requests, waiting);
+            // Otherwise the node would add itself again as soon as an operator has removed it.
+            raft.setAutoJoin(false);
         }
     }
 

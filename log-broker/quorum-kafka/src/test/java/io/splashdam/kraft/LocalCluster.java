@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ControlPlane;
+import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ListenerConfig;
@@ -17,6 +18,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -98,6 +100,29 @@ public final class LocalCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    /** Starts a node that is not among the first voters as a broker and voter. It finds the cluster through node 1. */
+    public Broker joinAsVoter(int id) {
+        return start(
+                id,
+                Map.of(
+                        "process.roles",
+                        "broker,controller",
+                        "controller.quorum.voters",
+                        id + "@" + controllerAddress(id),
+                        "controller.quorum.bootstrap.servers",
+                        address(1)));
+    }
+
+    /** Starts node 1 as a single node, with the directory and the address that it has in the cluster. The caller closes it. */
+    public Splashdam startSingleNode() {
+        Map<String, String> settings = settings(1);
+        settings.keySet().removeAll(List.of("process.roles", "controller.quorum.voters"));
+        Splashdam single = Splashdam.open(directory(1), settings);
+        single.listen(
+                single.broker().config().network().listeners().get(0).bind().port());
+        return single;
     }
 
     /** Returns a modifiable copy of the settings of a node. */

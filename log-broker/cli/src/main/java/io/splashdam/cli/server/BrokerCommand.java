@@ -52,6 +52,9 @@ import picocli.CommandLine.Mixin;
             "  splashdam broker --node-id 1 --data d1 --listen 127.0.0.1:9092 \\",
             "      --quorum 1@127.0.0.1:9192,2@127.0.0.1:9193,3@127.0.0.1:9194     (likewise nodes 2 and 3)",
             "  splashdam broker --node-id 4 --data d4 --listen 127.0.0.1:9095 --join 127.0.0.1:9092",
+            "  splashdam broker --quorum 1@127.0.0.1:9192     (a single node becomes a cluster; then:)",
+            "  splashdam broker --node-id 2 --data d2 --listen 127.0.0.1:9093 \\",
+            "      --join 127.0.0.1:9092 --quorum 2@127.0.0.1:9193     (likewise node 3)",
             "",
             "Settings have Kafka's names. --set takes precedence over environment variables such as",
             "SPLASHDAM_LOG_RETENTION_MS, these over the variables of Kafka's container images"

@@ -51,14 +51,16 @@ final class BrokerOptions {
             names = "--quorum",
             paramLabel = "ID@HOST:PORT,…",
             description = "Form a cluster of these nodes, including this one. The ports are for their controllers."
-                    + " Give all nodes the same list.")
+                    + " Give all nodes the same list."
+                    + " A single node that lists only itself becomes a cluster and keeps its data.")
     private @Nullable String quorum;
 
     @Option(
             names = "--join",
             paramLabel = "HOST:PORT,…",
-            description = "Join the cluster of this broker or controller, as a broker only."
-                    + " The cluster may be one of Apache Kafka.")
+            description = "Join the cluster of this broker or controller."
+                    + " The cluster may be one of Apache Kafka."
+                    + " With --quorum and only its own address, the node also becomes a controller.")
     private @Nullable String join;
 
     /** Returns the data directory, and creates it if necessary. */
@@ -85,22 +87,16 @@ final class BrokerOptions {
     }
 
     private void addClusterFlags(BrokerConfigSources sources) {
-        if (quorum != null && join != null) {
+        if (quorum != null && join != null && quorum.contains(",")) {
             throw CommandFailure.usage(
-                    "--quorum and --join cannot be combined",
-                    "use --quorum for a node with a controller, and --join for one without");
+                    "--join cannot be combined with several nodes in --quorum",
+                    "list only this node in --quorum, or omit --join");
         }
         if ((quorum != null && quorum.isBlank()) || (join != null && join.isBlank())) {
             throw CommandFailure.usage(
                     "--quorum or --join has no addresses", "add them, or omit the option to run a single node");
         }
-        if (quorum != null) {
-            sources.flag("controller.quorum.voters", quorum, "--quorum");
-        }
-        if (join != null) {
-            sources.flag("controller.quorum.bootstrap.servers", join, "--join");
-            sources.flag("process.roles", "broker", "--join");
-        }
+        sources.cluster(quorum, join);
     }
 
     /** Returns the settings from all sources. If several are invalid, each is printed on a line of its own. */

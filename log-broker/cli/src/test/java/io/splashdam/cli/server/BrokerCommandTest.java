@@ -208,7 +208,7 @@ class BrokerCommandTest {
 
     @Test
     void invalidClusterFlagsAreRejected() {
-        assertThat(run("--quorum", "1@a:1", "--join", "b:1")).isEqualTo(2);
+        assertThat(run("--quorum", "1@a:1,2@c:1", "--join", "b:1")).isEqualTo(2);
         assertThat(line()).contains("cannot be combined");
         assertThat(run("--quorum", "2@a:1,3@b:1")).isEqualTo(2);
         assertThat(line()).contains("--quorum", "node.id=1 is not listed");

@@ -203,8 +203,8 @@ public final class Recovery {
         return strays;
     }
 
-    /** A copy that an operator has made, such as {@code orders-0.bak}, is kept. */
-    private static boolean isNamedLikeALog(String name) {
+    /** Returns false for a copy that an operator has made, such as {@code orders-0.bak}, which is never deleted. */
+    public static boolean isNamedLikeALog(String name) {
         return name.matches(".+-\\d+");
     }
 

@@ -53,6 +53,11 @@ public final class Discovery {
             joinAsBroker();
             return;
         }
+        if (config.joinsAsVoter() && !directory.identity().isMember()) {
+            QuorumView quorum = admittedBy(config.bootstrapServers());
+            join(quorum, withConfiguredVoters(quorum.controllers()));
+            return;
+        }
         do {
             take(Formation.next(status(), askVoters(), Uuid::randomUuid));
         } while (!directory.identity().isMember());
@@ -71,10 +76,21 @@ public final class Discovery {
         } else if (step instanceof Formation.Wait wait) {
             waiting.pause(wait.reason());
         } else if (step instanceof Formation.Store store) {
-            directory.store(store.identity());
+            NodeIdentity stored = directory.identity();
+            directory.store(
+                    stored.isMember()
+                            ? stored.withControllers(withConfiguredVoters(stored.controllers()))
+                            : store.identity());
         } else {
             join(admittedBy(otherVoters().values()), config.voters());
         }
+    }
+
+    /** The settings need not list the voters that have joined later, but their addresses take precedence. */
+    private Map<Integer, Endpoint> withConfiguredVoters(Map<Integer, Endpoint> known) {
+        Map<Integer, Endpoint> all = new TreeMap<>(known);
+        all.putAll(config.voters());
+        return all;
     }
 
     private Map<Integer, Endpoint> otherVoters() {

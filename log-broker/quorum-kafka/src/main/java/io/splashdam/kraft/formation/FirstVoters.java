@@ -7,24 +7,31 @@ import io.splashdam.shaded.kafka.metadata.MetadataRecordSerde;
 import io.splashdam.shaded.kafka.raft.Endpoints;
 import io.splashdam.shaded.kafka.raft.ReplicaKey;
 import io.splashdam.shaded.kafka.raft.VoterSet;
+import io.splashdam.shaded.kafka.server.common.ApiMessageAndVersion;
 import io.splashdam.shaded.kafka.server.common.Feature;
 import io.splashdam.shaded.kafka.server.common.KRaftVersion;
 import io.splashdam.shaded.kafka.snapshot.RawSnapshotWriter;
 import io.splashdam.shaded.kafka.snapshot.RecordsSnapshotWriter;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes the snapshot at offset 0, from which the Raft client of a founder reads the first voters (KIP-853). */
+/** Writes the first snapshot, from which the Raft client of a founder reads the first voters (KIP-853). */
 public final class FirstVoters {
-    private static final int MAX_BATCH_BYTES = 64 << 10;
+    private static final int MAX_BATCH_BYTES = 1 << 20;
 
     private FirstVoters() {}
 
     /** Writes and completes the snapshot. */
     public static void write(NodeIdentity founder, RawSnapshotWriter target, Time time) {
+        write(founder, List.of(), target, time);
+    }
+
+    /** Writes and completes a snapshot that also contains metadata. */
+    static void write(NodeIdentity founder, List<ApiMessageAndVersion> records, RawSnapshotWriter target, Time time) {
         Map<Integer, VoterSet.VoterNode> voters = new TreeMap<>();
         founder.founders()
                 .forEach((id, directoryId) -> voters.put(
@@ -42,6 +49,7 @@ public final class FirstVoters {
                 .setKraftVersion(KRaftVersion.KRAFT_VERSION_1)
                 .setVoterSet(Optional.of(VoterSet.fromMap(voters)))
                 .build(MetadataRecordSerde.INSTANCE)) {
+            records.forEach(record -> snapshot.append(List.of(record)));
             snapshot.freeze();
         }
     }

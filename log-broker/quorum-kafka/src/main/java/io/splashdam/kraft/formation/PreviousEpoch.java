@@ -27,7 +27,7 @@ public final class PreviousEpoch {
     /** The epoch of a broker that may have lost records. */
     public static final long NONE = -1;
 
-    private static final String FILE = QuorumDirectory.ROOT + "/broker.properties";
+    static final String FILE = QuorumDirectory.ROOT + "/broker.properties";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Disk disk;
@@ -76,6 +76,11 @@ public final class PreviousEpoch {
         } catch (IOException | UnsupportedOperationException notUnix) {
             return null;
         }
+    }
+
+    /** Returns the content of the file after a clean shutdown. */
+    static Fields ofCleanShutdown(long brokerEpoch) {
+        return new Fields().with("broker.epoch", brokerEpoch).with("state", State.CLOSED);
     }
 
     /** Returns the epoch of the previous process if all its records still exist, and {@link #NONE} otherwise. */

@@ -2,6 +2,7 @@ package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.config.ConfigException;
+import io.splashdam.config.Endpoint;
 import io.splashdam.log.disk.CorruptLogException;
 import io.splashdam.log.disk.DirectoryUnusableException;
 import io.splashdam.log.disk.Disk;
@@ -14,6 +15,7 @@ import io.splashdam.shaded.kafka.snapshot.Snapshots;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumDirectory implements AutoCloseable {
     static final String ROOT = ControlPlaneFactory.DIRECTORY;
     static final String LOCK = ROOT + "/lock";
-    private static final String IDENTITY = ROOT + "/node.properties";
-    private static final String RECOVERED = ROOT + "/recovered";
+    static final String IDENTITY = ROOT + "/node.properties";
+    static final String RECOVERED = ROOT + "/recovered";
     private static final String BROKER_IDENTITY = "splashdam.properties";
-    private static final String LOG = ROOT + "/__cluster_metadata-0";
+    static final String LOG = ROOT + "/__cluster_metadata-0";
 
     /** Kafka's log maps sparse index files into memory. On a full disk, any access to them can raise an InternalError. */
     private static final long MIN_FREE_BYTES = 1 << 20;
@@ -58,10 +60,7 @@ public final class QuorumDirectory implements AutoCloseable {
 
     /** Reads the identity, if there is one. Fails if the directory is in use or belongs to another node. */
     public void load() throws IOException {
-        if (disk.usableBytes() < MIN_FREE_BYTES) {
-            throw unusable(
-                    "is on a full disk, and the metadata of the cluster needs 1 MiB: free space, or enlarge the volume");
-        }
+        requireFreeSpace(disk);
         if (disk.exists(IDENTITY)) {
             lock = disk.lock(LOCK);
             NodeIdentity stored = read();
@@ -80,6 +79,21 @@ public final class QuorumDirectory implements AutoCloseable {
             // With its old directory id, the broker could be elected with empty logs, and the others would follow it.
             throw lost("the file " + CheckpointFile.PATH);
         }
+    }
+
+    static void requireFreeSpace(Disk disk) throws DirectoryUnusableException {
+        if (disk.usableBytes() < MIN_FREE_BYTES) {
+            throw new DirectoryUnusableException("data=" + disk + " is on a full disk, and the metadata of the cluster"
+                    + " needs 1 MiB: free space, or enlarge the volume");
+        }
+    }
+
+    static boolean isOfSingleNode(Disk disk) throws IOException {
+        return !disk.exists(ROOT) && disk.exists(BROKER_IDENTITY) && !hasReplicas(disk);
+    }
+
+    private static boolean hasReplicas(Disk disk) throws IOException {
+        return Fields.parse(LogFiles.read(disk, BROKER_IDENTITY)).optional("replicated") != null;
     }
 
     /** Returns whether there is a segment, or a snapshot other than the one with the first voters. */
@@ -114,12 +128,12 @@ public final class QuorumDirectory implements AutoCloseable {
 
     /** A broker deletes all logs that the metadata of its cluster does not assign to it. */
     private void requireNoOtherData() throws IOException {
-        if (Fields.parse(LogFiles.read(disk, BROKER_IDENTITY)).optional("replicated") != null) {
+        if (hasReplicas(disk)) {
             throw lost(IDENTITY);
         }
         if (hasBrokerData()) {
-            throw unusable(
-                    "holds the data of a single node, which cannot become part of a cluster yet: choose an empty directory, or omit --quorum and --join");
+            throw unusable("holds the data of a single node, which can only become the first broker of a new cluster:"
+                    + " list only this node in --quorum and let the others --join it, or choose an empty directory");
         }
         if (disk.exists("meta.properties")) {
             throw unusable(
@@ -146,8 +160,13 @@ public final class QuorumDirectory implements AutoCloseable {
         return root.resolve(LOG);
     }
 
+    /** Replaces the addresses at which the next start looks for the quorum. Any thread may call it. */
+    public synchronized void storeControllers(Map<Integer, Endpoint> controllers) throws IOException {
+        store(identity.withControllers(controllers));
+    }
+
     /** Replaces the identity. The file is written last, so a crash leaves the node in its previous state. */
-    void store(NodeIdentity next) throws IOException {
+    synchronized void store(NodeIdentity next) throws IOException {
         if (next.equals(identity)) {
             return;
         }

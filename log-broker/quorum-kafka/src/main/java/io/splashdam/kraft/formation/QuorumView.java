@@ -51,7 +51,7 @@ record QuorumView(
         try (var connection = new BlockingConnection(leader)) {
             DescribeClusterResponseData cluster = describeControllers(connection);
             if (isFromBroker(cluster)) {
-                throw new ProtocolException("it is a single node");
+                throw new ProtocolException("it is a single node, which must be restarted with --quorum first");
             }
             requireSuccess(cluster.errorCode());
             DescribeQuorumResponseData quorum = describeQuorum(connection);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderWatch implements NetworkChannel {
     private final NetworkChannel network;
-    private final List<Integer> voterIds;
+    private final Collection<Integer> voterIds;
     private final Time time;
 
     /** Each request sets the timer anew, so the next one must wait until the timer has expired. */
@@ -40,11 +40,12 @@ public final class LeaderWatch implements NetworkChannel {
     /**
      * Wraps the channel of a Raft client.
      *
-     * @param voterIds the order in which the voters become candidates, so that they do not split the vote
+     * @param voterIds the order in which the voters become candidates, so that they do not split the vote; may be a
+     *     thread-safe view that changes
      */
     public LeaderWatch(NetworkChannel network, Collection<Integer> voterIds, QuorumConfig config, Time time) {
         this.network = network;
-        this.voterIds = List.copyOf(voterIds);
+        this.voterIds = voterIds;
         this.time = time;
         intervalMs = config.electionBackoffMaxMs() + (long) config.retryBackoffMs();
     }

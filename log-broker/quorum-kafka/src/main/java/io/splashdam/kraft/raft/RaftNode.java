@@ -73,6 +73,8 @@ public final class RaftNode {
     private final LatestImage image = new LatestImage();
     private final AtomicReference<String> snapshotsDisabled = new AtomicReference<>();
     private final KafkaRaftClient<ApiMessageAndVersion> client;
+    private final KnownVoters knownVoters;
+    private volatile boolean isAutoJoinEnabled;
 
     /**
      * Recovers the metadata log.
@@ -87,6 +89,7 @@ public final class RaftNode {
         identity = directory.identity();
         listener = new ListenerName(
                 identity.controllers().values().iterator().next().name());
+        knownVoters = new KnownVoters(directory, listener.value());
         var logSettings = new AbstractConfig(MetadataLogConfig.CONFIG_DEF, config.raftSettings(), false);
         client = createClient(config, openLog(directory.log(), new MetadataLogConfig(logSettings)));
         components.add(client);
@@ -95,6 +98,7 @@ public final class RaftNode {
         var votes = new FileQuorumStateStore(
                 directory.log().resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());
         client.initialize(staticVoters, votes, components.add(new Metrics()), ignored -> {});
+        image.addListener(() -> knownVoters.update(voters()));
         registerLoader(logSettings);
     }
 
@@ -113,7 +117,12 @@ public final class RaftNode {
     }
 
     private KafkaRaftClient<ApiMessageAndVersion> createClient(ClusterConfig config, RaftLog log) {
-        var quorum = new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, config.raftSettings(), false));
+        var quorum = new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, config.raftSettings(), false)) {
+            @Override
+            public boolean autoJoin() {
+                return isAutoJoinEnabled;
+            }
+        };
         var expiration = new TimingWheelExpirationService(components.add(new SystemTimer(THREADS + "expiration")));
         components.onClose(expiration::shutdown);
         var network = new KafkaNetworkChannel(
@@ -123,8 +132,8 @@ public final class RaftNode {
                 quorum.requestTimeoutMs(),
                 "splashdam-raft");
         network.start();
-        var channel =
-                components.add(new LeaderWatch(network, identity.controllers().keySet(), quorum, Time.SYSTEM));
+        var channel = components.add(
+                new LeaderWatch(new LeaderSearch(network, knownVoters), knownVoters.ids(), quorum, Time.SYSTEM));
         ListenerConfig own = config.controllerListener();
         var created = new KafkaRaftClient<>(
                 OptionalInt.of(identity.nodeId()),
@@ -215,6 +224,11 @@ public final class RaftNode {
             client.poll();
         }
         LockSupport.parkNanos(MIN_ROUND_NS - (System.nanoTime() - startNs));
+    }
+
+    /** Sets whether this controller asks the leader to become a voter whenever it is none. Initially it does not. */
+    public void setAutoJoin(boolean isEnabled) {
+        isAutoJoinEnabled = isEnabled;
     }
 
     /** Returns the ids of this node and its cluster. */
