@@ -17,6 +17,7 @@ public final class ClusterConfig {
 
     private final Settings settings;
     private final boolean isBroker;
+    private final boolean isRackAware;
     private final SortedMap<Integer, Endpoint> voters;
     private final List<Endpoint> bootstrapServers;
     private final @Nullable ListenerConfig controllerListener;
@@ -29,6 +30,7 @@ public final class ClusterConfig {
                 Roles.list(foreign, Roles.LISTENER_NAMES).stream().findFirst().orElse(DEFAULT_LISTENER);
         this.settings = settings;
         isBroker = roles != Roles.CONTROLLER;
+        isRackAware = parseSelector(settings.required(ClusterSettings.REPLICA_SELECTOR));
         voters = parseVoters(name, Roles.list(foreign, Roles.VOTERS));
         bootstrapServers = Roles.list(foreign, Roles.BOOTSTRAP_SERVERS).stream()
                 .map(address -> parseAddress(Roles.BOOTSTRAP_SERVERS, name, address))
@@ -95,6 +97,16 @@ public final class ClusterConfig {
         return new ListenerConfig(bind, advertised);
     }
 
+    private static boolean parseSelector(String name) {
+        if (!name.isEmpty() && !name.equals(ClusterSettings.RACK_AWARE_SELECTOR)) {
+            throw new ConfigException(
+                    ClusterSettings.REPLICA_SELECTOR.name(),
+                    name,
+                    "custom selectors are not supported; remove the setting to select by rack, or leave it empty for the leader");
+        }
+        return !name.isEmpty();
+    }
+
     private static void requireFixedPort(ListenerConfig listener) {
         if (listener.bind().port() == 0) {
             throw new ConfigException(
@@ -129,9 +141,24 @@ public final class ClusterConfig {
         return bootstrapServers.isEmpty() ? List.copyOf(voters.values()) : bootstrapServers;
     }
 
+    /**
+     * Returns whether this controller finds the other voters through {@link #bootstrapServers}, because it is the only one in
+     * {@link #voters}. Such a node never founds a cluster.
+     */
+    public boolean joinsAsVoter() {
+        return controllerListener != null
+                && voters.size() == 1
+                && !voters.values().containsAll(bootstrapServers);
+    }
+
     /** Returns {@code inter.broker.listener.name}. The default is PLAINTEXT, or else the first listener. */
     public String interBrokerListener() {
         return interBrokerListener;
+    }
+
+    /** Returns whether {@code replica.selector.class} sends consumers to a replica in their rack (KIP-392). */
+    public boolean isRackAware() {
+        return isRackAware;
     }
 
     /** Returns {@code broker.session.timeout.ms}. */

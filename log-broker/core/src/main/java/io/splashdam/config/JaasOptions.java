@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.security.auth.login.AppConfigurationEntry;
-import org.springframework.context.annotation.Configuration;
+import javax.security.auth.login.Configuration;
 
 /** Reads the options of a JAAS entry. The login module only says which mechanism they belong to; it is never loaded. */
 final class JaasOptions {
