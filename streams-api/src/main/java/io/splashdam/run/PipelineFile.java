@@ -30,6 +30,24 @@ final class PipelineFile {
      * @throws RunFailure if the file cannot be read
      */
     static Map<String, String> read(Path file) {
+        Map<String, String> read = load(file);
+        String name = String.valueOf(file.getFileName());
+        read.putIfAbsent("application.id", name.contains(".") ? name.substring(0, name.lastIndexOf('.')) : name);
+        return read;
+    }
+
+    /** Reads the address and the security settings in the file of a Kafka client. */
+    static Map<String, String> readClient(Path file) {
+        Map<String, String> read = load(file);
+        String bootstrap = read.get("bootstrap.servers");
+        read.keySet().removeIf(key -> !key.matches("(security|sasl|ssl)\\..*"));
+        if (bootstrap != null) {
+            read.put("bootstrap", bootstrap);
+        }
+        return read;
+    }
+
+    private static Map<String, String> load(Path file) {
         Properties properties = new Properties();
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             properties.load(reader);
@@ -44,8 +62,6 @@ final class PipelineFile {
         properties
                 .stringPropertyNames()
                 .forEach(key -> read.put(key, properties.getProperty(key).trim()));
-        String name = String.valueOf(file.getFileName());
-        read.putIfAbsent("application.id", name.contains(".") ? name.substring(0, name.lastIndexOf('.')) : name);
         return read;
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.run;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -83,6 +84,14 @@ final class RunCommand implements Callable<Integer> {
     String bootstrap;
 
     @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A client.properties with the address, TLS settings and credentials for the cluster."
+                    + " All other settings take precedence.")
+    @Nullable
+    Path clientFile;
+
+    @Option(
             names = "--http",
             paramLabel = "[HOST:]PORT",
             description = "Make the stores available as JSON: curl 127.0.0.1:PORT/stores/counts/river")
@@ -131,7 +140,13 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Map<String, String> settingsOfFile = file == null ? Map.of() : PipelineFile.read(file);
+        Map<String, String> settingsOfFile = new LinkedHashMap<>();
+        if (clientFile != null) {
+            settingsOfFile.putAll(PipelineFile.readClient(clientFile));
+        }
+        if (file != null) {
+            settingsOfFile.putAll(PipelineFile.read(file));
+        }
         return new Main(out).run(RunOptions.of(this, settingsOfFile));
     }
 }

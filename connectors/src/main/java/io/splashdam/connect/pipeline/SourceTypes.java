@@ -12,7 +12,10 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.kafka.KafkaCluster;
+import java.io.IOException;
+import java.io.Reader;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -20,6 +23,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** Creates source connectors from their settings. */
@@ -131,7 +135,24 @@ final class SourceTypes {
 
     private static SourceConnector topic(ConnectorProperties connectorProperties) {
         String bootstrap = connectorProperties.required("bootstrap");
-        Map<String, String> client = connectorProperties.withPrefix("client.");
+        Map<String, String> client = readClientFile(connectorProperties.optional("command.config"));
+        client.putAll(connectorProperties.withPrefix("client."));
         return new TopicSource(() -> KafkaCluster.at(bootstrap, client), connectorProperties.required("from"));
+    }
+
+    private static Map<String, String> readClientFile(@Nullable String file) {
+        Map<String, String> client = new HashMap<>();
+        if (file == null) {
+            return client;
+        }
+        try (Reader reader = Files.newBufferedReader(Path.of(file))) {
+            var properties = new Properties();
+            properties.load(reader);
+            properties.forEach((key, value) -> client.put((String) key, (String) value));
+            return client;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "command.config=" + file + ": expected a readable file with settings of a Kafka client", e);
+        }
     }
 }

@@ -38,8 +38,11 @@ public final class Backup {
     static final String IDENTITY = "splashdam.properties";
     static final String LOCK = "lock";
 
+    /** The marker of a secured directory. The private keys in {@code security} are not part of a backup. */
+    private static final String SECURED = "secured";
+
     /** What a data directory consists of. Anything else there belongs to somebody else. */
-    private static final List<String> CONTENT = List.of(IDENTITY, "checkpoint", "journal", "logs", "metadata");
+    private static final List<String> CONTENT = List.of(SECURED, IDENTITY, "checkpoint", "journal", "logs", "metadata");
 
     /** Only the nodes of a cluster have this file. */
     private static final String CLUSTER_IDENTITY = "quorum/node.properties";

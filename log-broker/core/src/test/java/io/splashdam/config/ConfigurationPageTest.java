@@ -46,6 +46,8 @@ class ConfigurationPageTest {
               `KAFKA_HOME`, are ignored.
             - **The data directory** is `--data DIR`, otherwise `log.dirs`, otherwise `./splashdam-data`. A data directory of Apache Kafka
               is rejected and not changed.
+            - **TLS and SASL** can be set for one listener with the prefix `listener.name.NAME.`; see [security.md](security.md). A secured data directory
+              adds the settings of `security/broker.properties`, with the lowest precedence.
             - **Unknown settings** are rejected, with a suggestion of the most similar setting. All errors are reported together.
 
             ## Clusters

@@ -2,7 +2,6 @@ package io.splashdam.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.server.SecuredBroker;
 import io.splashdam.server.SecuredRoundTrip;
 import java.io.File;
@@ -18,6 +17,7 @@ import java.util.Properties;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,7 @@ final class NodeProcess {
         this.id = id;
         this.product = product;
         this.roles = roles;
-        this.settings = settings;
+        this.settings = new ArrayList<>(settings);
     }
 
     /** Starts a process, without waiting for it: a voter only gets ready together with others. */
@@ -158,6 +159,11 @@ final class NodeProcess {
         return roles != Roles.BROKER;
     }
 
+    /** Adds settings for the next start. */
+    void addSettings(List<String> further) {
+        settings.addAll(further);
+    }
+
     List<String> settings() {
         return settings;
     }
@@ -186,7 +192,7 @@ final class NodeProcess {
         return Files.exists(logFile()) ? Files.readString(logFile(), ISO_8859_1) : "";
     }
 
-    private static int freePort() {
+    static int freePort() {
         try (ServerSocket socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
             return socket.getLocalPort();
         } catch (IOException taken) {

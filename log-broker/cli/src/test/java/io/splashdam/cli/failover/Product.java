@@ -18,7 +18,10 @@ enum Product {
         List<String> command(NodeProcess node, ProcessCluster cluster) {
             List<String> command = java("160m", System.getProperty("java.class.path"));
             command.addAll(List.of("-Dlogback.configurationFile=logback-node.xml", Main.class.getName(), "broker"));
-            command.addAll(List.of("--node-id=" + node.id(), "--data=" + node.data(), "--listen=" + node.address()));
+            command.addAll(List.of(
+                    "--node-id=" + node.id(),
+                    "--data=" + node.data(),
+                    "--set=listeners=PLAINTEXT://" + node.address()));
             command.add(node.isVoter() ? "--quorum=" + cluster.quorum() : "--join=" + cluster.controllerAddresses());
             node.settings().forEach(setting -> command.addAll(List.of("--set", setting)));
             return command;
