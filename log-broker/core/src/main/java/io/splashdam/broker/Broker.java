@@ -1,6 +1,7 @@
 package io.splashdam.broker;
 
 import io.splashdam.access.AuditLog;
+import io.splashdam.access.Authorizer;
 import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
@@ -72,6 +73,7 @@ public final class Broker implements AutoCloseable {
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
     private final AuditLog audit;
+    private final Authorizer authorizer;
     private final List<Consumer<ClusterImage>> imageListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
     private volatile boolean closed;
@@ -114,6 +116,8 @@ public final class Broker implements AutoCloseable {
         controller = loaded.controller();
         image = loaded.image();
         this.config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));
+        authorizer = new Authorizer(config.authorizer(), () -> image().security(), audit);
+        monitoring.onAclsLoaded(authorizer, audit);
         BrokerConfig effective = this.config.current();
         recoveryReport = directory.recover(Replicas.expectedLogs(image, effective), loaded.isObsolete());
         monitoring.onRecovered(recoveryReport, descriptors);
@@ -295,6 +299,11 @@ public final class Broker implements AutoCloseable {
     /** Adds a listener that is called after each new image has been published. It must neither block nor throw. */
     public void addImageListener(Consumer<ClusterImage> listener) {
         imageListeners.add(listener);
+    }
+
+    /** Returns the authorizer of all listeners. It does not apply to the in-process client. */
+    public Authorizer authorizer() {
+        return authorizer;
     }
 
     /** Returns the log of refusals and administrative changes. */

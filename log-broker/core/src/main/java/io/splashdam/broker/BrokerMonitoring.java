@@ -1,5 +1,7 @@
 package io.splashdam.broker;
 
+import io.splashdam.access.AuditLog;
+import io.splashdam.access.Authorizer;
 import io.splashdam.broker.metrics.CheckpointMetrics;
 import io.splashdam.broker.metrics.GroupMetrics;
 import io.splashdam.broker.metrics.JournalMetrics;
@@ -96,6 +98,18 @@ final class BrokerMonitoring {
                 .with("cluster.id", directory.clusterId())
                 .with("node.id", directory.nodeId())
                 .toString());
+    }
+
+    void onAclsLoaded(Authorizer authorizer, AuditLog audit) {
+        metrics.add(page -> page.counter("splashdam_refusals_total", "Failed logins and denied operations.")
+                .add(audit.refusalCount()));
+        int acls = image.get().security().acls().size();
+        if (acls > 0 && !authorizer.isEnabled()) {
+            log.warn(EventLine.of("acls.ignored")
+                    .with("acls", acls)
+                    .with("remedy", "every client may do everything; set authorizer.class.name")
+                    .toString());
+        }
     }
 
     void onRecovered(RecoveryReport report, FileDescriptors descriptors) {

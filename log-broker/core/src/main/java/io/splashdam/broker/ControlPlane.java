@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.MetadataListener;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects a broker to the controllers of its cluster. The broker calls the methods in this order, as in KIP-631:
@@ -53,9 +55,10 @@ public interface ControlPlane extends IsrChannel, AutoCloseable {
      * and fails with a {@code TimeoutException} if there is none.
      *
      * @param request the header and body of the request, without the length prefix
+     * @param caller the client that the controller authorizes; null for a request of this broker, which needs no envelope
      * @return the header and body of the response
      */
-    CompletableFuture<ByteBuffer> forward(ByteBuffer request);
+    CompletableFuture<ByteBuffer> forward(ByteBuffer request, @Nullable Caller caller);
 
     /**
      * Asks the controller to move all leaderships to other brokers. Completes when that is done, or after a limited time.

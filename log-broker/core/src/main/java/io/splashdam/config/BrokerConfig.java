@@ -28,6 +28,7 @@ public final class BrokerConfig {
     private final int nodeId;
     private final NetworkConfig network;
     private final RingConfig ring;
+    private final QuotaConfig quota;
     private final StorageConfig storage;
     private final CleaningConfig cleaning;
     private final FetchConfig fetch;
@@ -44,6 +45,7 @@ public final class BrokerConfig {
         this.nodeId = nodeId(settings);
         this.network = NetworkConfig.of(settings, Listeners.of(settings, foreign), machine);
         this.ring = RingConfig.of(settings);
+        this.quota = QuotaConfig.of(settings);
         this.storage = StorageConfig.of(settings);
         this.cleaning = CleaningConfig.of(settings, machine);
         this.fetch = FetchConfig.of(settings);
@@ -51,6 +53,9 @@ public final class BrokerConfig {
         this.console = ConsoleConfig.of(settings);
         this.transaction = TransactionConfig.of(settings);
         this.cluster = cluster(settings, foreign, Listeners.of(settings, foreign));
+        if (cluster != null && cluster.controllerListener() != null) {
+            authorizer().checkForController();
+        }
     }
 
     /** Returns the default configuration. Some defaults depend on the cores and the heap size of this process. */
@@ -95,6 +100,7 @@ public final class BrokerConfig {
         checkParts(settings, foreign, machine, problems);
         problems.throwAll(origins);
         List<String> warnings = new ArrayList<>(notes);
+        warnings.addAll(AuthorizerConfig.of(settings).warnings());
         warnings.addAll(KafkaConfigWarnings.of(foreign, Listeners.of(settings, foreign)));
         return new BrokerConfig(
                 Roles.of(foreign) == Roles.SINGLE_NODE ? settings : withClusterDefaults(known),
@@ -119,6 +125,8 @@ public final class BrokerConfig {
         problems.check(() -> cluster(settings, foreign, Listeners.of(settings, foreign)));
         problems.check(() -> NetworkConfig.limits(settings, machine));
         problems.check(() -> RingConfig.of(settings));
+        problems.check(() -> QuotaConfig.of(settings));
+        problems.check(() -> AuthorizerConfig.of(settings));
         problems.check(() -> CleaningConfig.of(settings, machine));
         problems.check(() -> GroupConfig.of(settings, machine));
         problems.check(() -> ConsoleConfig.of(settings));
@@ -262,6 +270,16 @@ public final class BrokerConfig {
     /** Returns the settings of the cluster, or null if this is a single node. */
     public @Nullable ClusterConfig cluster() {
         return cluster;
+    }
+
+    /** Returns the settings of authorization. */
+    public AuthorizerConfig authorizer() {
+        return AuthorizerConfig.of(settings);
+    }
+
+    /** Returns the settings of quotas. */
+    public QuotaConfig quota() {
+        return quota;
     }
 
     /** Returns the limits of the ring. */

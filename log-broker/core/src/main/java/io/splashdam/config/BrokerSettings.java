@@ -620,6 +620,8 @@ final class BrokerSettings {
             topicSetting.brokerSettings().forEach(BrokerSettings::add);
         }
         add(TopicSettings.INTERNAL_SEGMENT_BYTES);
+        AuthorizerConfig.SETTINGS.forEach(BrokerSettings::add);
+        QuotaConfig.SETTINGS.forEach(BrokerSettings::add);
         ClusterSettings.all().forEach(BrokerSettings::add);
     }
 

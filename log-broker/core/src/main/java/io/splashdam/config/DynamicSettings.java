@@ -25,6 +25,8 @@ final class DynamicSettings {
         }
         names.add(BrokerSettings.MAX_CONNECTIONS.name());
         names.add(BrokerSettings.MAX_CONNECTIONS_PER_IP.name());
+        names.add(QuotaConfig.CONNECTION_RATE.name());
+        names.add(QuotaConfig.OVERRIDES.name());
         names.add(BrokerSettings.PRODUCER_ID_EXPIRATION_MS.name());
         names.add(BrokerSettings.CLEANER_BACKOFF_MS.name());
         names.add(BrokerSettings.CLEANER_DEDUPE_BUFFER_BYTES.name());

@@ -38,6 +38,7 @@ final class KafkaKeys {
 
     private static final String REMOVE = "is not supported yet; remove it";
     private static final String TRUST = REMOVE + ", and make sure that only trusted clients can reach this broker";
+    private static final String QUOTAS = "was removed in Kafka 3; use splashdam quotas";
     private static final String ADDRESS = "was removed in Kafka 3; set the address in ";
 
     /**
@@ -45,9 +46,6 @@ final class KafkaKeys {
      * prefix.
      */
     private static final List<Rule> REFUSED = List.of(
-            new Rule("authorizer.class.name", String::isEmpty, TRUST),
-            new Rule("super.users", String::isEmpty, TRUST),
-            new Rule("allow.everyone.if.no.acl.found", "true"::equals, TRUST),
             new Rule("principal.builder.class", String::isEmpty, TRUST),
             new Rule("sasl.", String::isEmpty, TRUST),
             new Rule("ssl.", String::isEmpty, TRUST),
@@ -57,10 +55,9 @@ final class KafkaKeys {
             new Rule("connections.max.reauth.ms", "0"::equals, TRUST),
             new Rule("delegation.token.secret.key", String::isEmpty, TRUST),
             new Rule("delegation.token.master.key", String::isEmpty, TRUST),
-            new Rule("max.connection.creation.rate", "2147483647"::equals, REMOVE + ", and limit max.connections"),
-            new Rule("max.connections.per.ip.overrides", String::isEmpty, REMOVE + ", and set max.connections.per.ip"),
             new Rule("client.quota.callback.class", String::isEmpty, REMOVE),
-            new Rule("quota.", value -> false, REMOVE),
+            new Rule("quota.producer.default", value -> false, QUOTAS),
+            new Rule("quota.consumer.default", value -> false, QUOTAS),
             new Rule("create.topic.policy.class.name", String::isEmpty, REMOVE),
             new Rule("alter.config.policy.class.name", String::isEmpty, REMOVE),
             new Rule("config.providers", String::isEmpty, REMOVE + ", and set the values directly"),

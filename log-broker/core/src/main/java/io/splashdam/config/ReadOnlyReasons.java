@@ -29,8 +29,6 @@ final class ReadOnlyReasons {
                 "recovery uses one thread, and is complete before clients are served");
         REASONS.put("cordoned.log.dirs", "there is one data directory");
         REASONS.put("num.replica.fetchers", "a follower has one fetcher per leader, and another for internal topics");
-        REASONS.put("max.connection.creation.rate", "it is not supported yet; limit max.connections");
-        REASONS.put("max.connections.per.ip.overrides", "it is not supported yet; limit max.connections.per.ip");
         REASONS.put("transaction.partition.verification.enable", "partitions are always verified");
         REASONS.put(
                 "metric.reporters", "metrics are served by the console; set console.listener when the broker starts");

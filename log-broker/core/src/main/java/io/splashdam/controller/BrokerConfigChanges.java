@@ -1,5 +1,6 @@
 package io.splashdam.controller;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
@@ -36,6 +37,11 @@ public final class BrokerConfigChanges {
         this.controller = controller;
         this.config = config;
         this.image = image;
+    }
+
+    /** Returns a view that makes changes for a client, see {@link Controller#onBehalfOf}. */
+    public BrokerConfigChanges onBehalfOf(Caller caller) {
+        return new BrokerConfigChanges(controller.onBehalfOf(caller), config, image);
     }
 
     /** Applies the changes in their order. Other settings stay as they are. */

@@ -1,5 +1,6 @@
 package io.splashdam.controller;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import java.util.List;
@@ -69,6 +70,11 @@ public interface Controller {
      */
     CompletableFuture<Outcome> addPartitions(
             String name, int total, @Nullable List<List<Integer>> assignments, boolean validateOnly);
+
+    /** Returns a view whose requests the controller of a cluster authorizes as those of a client, and not of this broker (KIP-590). */
+    default Controller onBehalfOf(Caller caller) {
+        return this;
+    }
 
     /** Returns the operations on users, ACLs and quotas. */
     SecurityChanges security();

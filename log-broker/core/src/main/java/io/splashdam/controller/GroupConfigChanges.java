@@ -1,5 +1,6 @@
 package io.splashdam.controller;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.config.ConfigChange;
 import io.splashdam.config.ConsumerGroupTimes;
@@ -25,6 +26,11 @@ public final class GroupConfigChanges {
     public GroupConfigChanges(Controller controller, DynamicBrokerConfig config) {
         this.controller = controller;
         this.config = config;
+    }
+
+    /** Returns a view that makes changes for a client, see {@link Controller#onBehalfOf}. */
+    public GroupConfigChanges onBehalfOf(Caller caller) {
+        return new GroupConfigChanges(controller.onBehalfOf(caller), config);
     }
 
     /** Applies the changes in their order. Other settings stay as they are. */

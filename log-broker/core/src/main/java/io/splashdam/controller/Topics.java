@@ -1,5 +1,6 @@
 package io.splashdam.controller;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Membership;
@@ -36,7 +37,7 @@ public final class Topics {
     private final Controller controller;
     private final DynamicBrokerConfig config;
     private final Supplier<ClusterImage> image;
-    private final Map<String, CompletableFuture<Outcome>> creationsInProgress = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Outcome>> creationsInProgress;
 
     /**
      * Creates the front end for topics.
@@ -44,9 +45,23 @@ public final class Topics {
      * @param image returns the current metadata
      */
     public Topics(Controller controller, DynamicBrokerConfig config, Supplier<ClusterImage> image) {
+        this(controller, config, image, new ConcurrentHashMap<>());
+    }
+
+    private Topics(
+            Controller controller,
+            DynamicBrokerConfig config,
+            Supplier<ClusterImage> image,
+            Map<String, CompletableFuture<Outcome>> creationsInProgress) {
+        this.creationsInProgress = creationsInProgress;
         this.controller = controller;
         this.config = config;
         this.image = image;
+    }
+
+    /** Returns a view that makes changes for a client, see {@link Controller#onBehalfOf}. */
+    public Topics onBehalfOf(Caller caller) {
+        return new Topics(controller.onBehalfOf(caller), config, image, creationsInProgress);
     }
 
     /**

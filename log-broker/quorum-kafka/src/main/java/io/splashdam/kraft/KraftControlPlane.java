@@ -1,5 +1,6 @@
 package io.splashdam.kraft;
 
+import io.splashdam.access.Caller;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
@@ -20,20 +21,14 @@ import io.splashdam.kraft.lifecycle.Registration;
 import io.splashdam.kraft.metadata.ReplicaDurability;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
+import io.splashdam.kraft.rpc.Forwarding;
 import io.splashdam.replication.IsrChange;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.message.AllocateProducerIdsRequestData;
-import io.splashdam.shaded.kafka.common.message.DefaultPrincipalData;
-import io.splashdam.shaded.kafka.common.message.EnvelopeResponseData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.protocol.MessageUtil;
 import io.splashdam.shaded.kafka.common.requests.AllocateProducerIdsRequest;
-import io.splashdam.shaded.kafka.common.requests.EnvelopeRequest;
-import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipal;
 import io.splashdam.shaded.kafka.image.MetadataImage;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -50,9 +45,6 @@ import org.slf4j.LoggerFactory;
 final class KraftControlPlane implements ControlPlane {
     private static final Logger log = LoggerFactory.getLogger(KraftControlPlane.class);
     private static final int ISR_TIMEOUT_MS = 10_000;
-    private static final byte[] ANONYMOUS = MessageUtil.toVersionPrefixedBytes(
-            (short) 0,
-            new DefaultPrincipalData().setType(KafkaPrincipal.USER_TYPE).setName(KafkaPrincipal.ANONYMOUS.getName()));
 
     private final Components components = new Components();
     private final BrokerConfig config;
@@ -172,15 +164,10 @@ final class KraftControlPlane implements ControlPlane {
     }
 
     @Override
-    public CompletableFuture<ByteBuffer> forward(ByteBuffer request) {
-        // The controller only uses the client's address for authorization, which is not supported yet.
-        var envelope = new EnvelopeRequest.Builder(
-                request.slice(), ANONYMOUS, InetAddress.getLoopbackAddress().getAddress());
-        return node.requests().send(envelope).thenApply(message -> {
-            var response = (EnvelopeResponseData) message;
-            Errors.forCode(response.errorCode()).maybeThrow();
-            return response.responseData();
-        });
+    public CompletableFuture<ByteBuffer> forward(ByteBuffer request, @Nullable Caller caller) {
+        return caller == null
+                ? Forwarding.sendOwn(node.requests(), request)
+                : Forwarding.sendFor(caller, node.requests(), request);
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletionStage;
  * <p>Version 2 returns PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH. Version 3 is flexible. Version 4 adds
  * TRANSACTION_ABORTABLE. Clients with {@code transaction.version=2} do not need this request, see {@link
  * TxnOffsetCommit}.
+ *
+ * <p>Requires WRITE on the transactional id and READ on the group.
  */
 final class AddOffsetsToTxn implements RequestHandler<AddOffsetsToTxnRequestData> {
     private static final int FIRST_WITH_FENCED = 2;
@@ -30,6 +32,11 @@ final class AddOffsetsToTxn implements RequestHandler<AddOffsetsToTxnRequestData
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             AddOffsetsToTxnRequestData request, RequestContext requestContext) {
+        ErrorCode refusal = Refusals.ofTransactionalOffsets(
+                requestContext.permissions(), request.transactionalId(), request.groupId());
+        if (!refusal.isNone()) {
+            return Futures.completed(response(refusal, requestContext.version()));
+        }
         return context.topics()
                 .findOrCreateOffsets()
                 .thenCompose(offsets -> offsets.isDone()

@@ -1,9 +1,11 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -17,8 +19,10 @@ import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnResponseData.A
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResultCollection;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -32,6 +36,8 @@ import java.util.function.Function;
  *
  * <p>Either all partitions of a transaction are added or none. If one of them does not exist or is internal, the others
  * get the error OPERATION_NOT_ATTEMPTED.
+ *
+ * <p>Requires WRITE on the transactional id and on each topic, and from version 4 CLUSTER_ACTION instead.
  */
 final class AddPartitionsToTxn implements RequestHandler<AddPartitionsToTxnRequestData> {
     private static final int FIRST_WITH_FENCED = 2;
@@ -53,16 +59,24 @@ final class AddPartitionsToTxn implements RequestHandler<AddPartitionsToTxnReque
                     request.v3AndBelowProducerEpoch(),
                     partitions(request.v3AndBelowTopics()),
                     false);
-            if (add.partitions().stream().anyMatch(AddPartitionsToTxn::isInternal)) {
+            if (!requestContext.permissions().authorizeTransaction(AclOperation.WRITE, add.transactionalId())) {
+                return Futures.completed(new AddPartitionsToTxnResponseData()
+                        .setResultsByTopicV3AndBelow(results(
+                                request.v3AndBelowTopics(), each -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED)));
+            }
+            Map<TopicPartition, ErrorCode> errors = check(add, requestContext.permissions());
+            if (!errors.isEmpty()) {
                 return Futures.completed(new AddPartitionsToTxnResponseData()
                         .setResultsByTopicV3AndBelow(results(
                                 request.v3AndBelowTopics(),
-                                each -> isInternal(each)
-                                        ? ErrorCode.TOPIC_AUTHORIZATION_FAILED
-                                        : ErrorCode.OPERATION_NOT_ATTEMPTED)));
+                                each -> errors.getOrDefault(each, ErrorCode.OPERATION_NOT_ATTEMPTED))));
             }
             return add(add, request.v3AndBelowTopics(), false, requestContext.version())
                     .thenApply(topics -> new AddPartitionsToTxnResponseData().setResultsByTopicV3AndBelow(topics));
+        }
+        if (!requestContext.permissions().authorizeCluster(AclOperation.CLUSTER_ACTION)) {
+            return Futures.completed(
+                    new AddPartitionsToTxnResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
         }
         List<CompletionStage<AddPartitionsToTxnResult>> results = new ArrayList<>();
         for (AddPartitionsToTxnTransaction each : request.transactions()) {
@@ -82,6 +96,18 @@ final class AddPartitionsToTxn implements RequestHandler<AddPartitionsToTxnReque
             all.forEach(response.resultsByTransaction()::add);
             return response;
         });
+    }
+
+    private Map<TopicPartition, ErrorCode> check(AddPartitionsRequest add, Permissions permissions) {
+        Map<TopicPartition, ErrorCode> errors = new HashMap<>();
+        for (TopicPartition each : add.partitions()) {
+            if (isInternal(each) || !permissions.authorizeTopic(AclOperation.WRITE, each.topic())) {
+                errors.put(each, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            } else if (!exists(each)) {
+                errors.put(each, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            }
+        }
+        return errors;
     }
 
     private static Set<TopicPartition> partitions(AddPartitionsToTxnTopicCollection topics) {

@@ -1,5 +1,6 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
@@ -19,6 +20,8 @@ import java.util.concurrent.CompletionStage;
  * the request are reset to their defaults. Clients should use {@link IncrementalAlterConfigs} instead.
  *
  * <p>Version 2 is flexible.
+ *
+ * <p>Requires ALTER_CONFIGS on each topic or group, and on the cluster for brokers.
  */
 final class AlterConfigs implements RequestHandler<AlterConfigsRequestData> {
     private final ConfigChanges changes;
@@ -32,13 +35,14 @@ final class AlterConfigs implements RequestHandler<AlterConfigsRequestData> {
             AlterConfigsRequestData request, RequestContext requestContext) {
         List<CompletionStage<AlterConfigsResourceResponse>> parts = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
-            parts.add(alter(resource, request.validateOnly()));
+            parts.add(alter(resource, request.validateOnly(), requestContext.permissions()));
         }
         return Futures.combine(parts, responses -> new AlterConfigsResponseData().setResponses(responses));
     }
 
-    private CompletionStage<AlterConfigsResourceResponse> alter(AlterConfigsResource resource, boolean validateOnly) {
-        return replace(resource, validateOnly)
+    private CompletionStage<AlterConfigsResourceResponse> alter(
+            AlterConfigsResource resource, boolean validateOnly, Permissions permissions) {
+        return replace(resource, validateOnly, permissions)
                 .thenApply(result -> new AlterConfigsResourceResponse()
                         .setResourceType(resource.resourceType())
                         .setResourceName(resource.resourceName())
@@ -46,7 +50,8 @@ final class AlterConfigs implements RequestHandler<AlterConfigsRequestData> {
                         .setErrorMessage(result.messageOrNull()));
     }
 
-    private CompletableFuture<ConfigChanges.Result> replace(AlterConfigsResource resource, boolean validateOnly) {
+    private CompletableFuture<ConfigChanges.Result> replace(
+            AlterConfigsResource resource, boolean validateOnly, Permissions permissions) {
         Map<String, String> configs = new HashMap<>();
         for (AlterableConfig config : resource.configs()) {
             if (config.value() == null) {
@@ -58,6 +63,6 @@ final class AlterConfigs implements RequestHandler<AlterConfigsRequestData> {
                         ErrorCode.INVALID_REQUEST, "The config " + config.name() + " is listed more than once.");
             }
         }
-        return changes.replace(resource.resourceType(), resource.resourceName(), configs, validateOnly);
+        return changes.replace(resource.resourceType(), resource.resourceName(), configs, validateOnly, permissions);
     }
 }

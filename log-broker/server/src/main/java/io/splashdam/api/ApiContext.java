@@ -1,5 +1,7 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Authorizer;
+import io.splashdam.access.Permissions;
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
@@ -12,6 +14,7 @@ import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.controller.BrokerConfigChanges;
 import io.splashdam.controller.Controller;
 import io.splashdam.controller.GroupConfigChanges;
+import io.splashdam.controller.SecurityChanges;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.group.GroupCoordinator;
 import io.splashdam.coordinator.routing.TransactionVerifier;
@@ -20,6 +23,7 @@ import io.splashdam.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
+import io.splashdam.quota.ClientQuotas;
 import io.splashdam.ring.Ring;
 import io.splashdam.wire.NodeEndpoint;
 import io.splashdam.wire.RequestedTopic;
@@ -57,12 +61,24 @@ public record ApiContext(
         DynamicBrokerConfig dynamicConfig,
         InstantSource clock,
         FetchSessions fetchSessions,
+        Authorizer authorizer,
+        ClientQuotas quotas,
         String listener,
         Supplier<Node> node) {
 
     /** Returns the current settings. */
     BrokerConfig config() {
         return dynamicConfig.current();
+    }
+
+    /** Returns the operations on topics for a client that has been authorized. */
+    Topics topicsFor(Permissions permissions) {
+        return topics.onBehalfOf(permissions.caller());
+    }
+
+    /** Returns the operations on users, ACLs and quotas for a client that has been authorized. */
+    SecurityChanges security(Permissions permissions) {
+        return controller.onBehalfOf(permissions.caller()).security();
     }
 
     @Nullable

@@ -8,15 +8,21 @@ import io.splashdam.net.Payload;
 import io.splashdam.net.PendingResponse;
 import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterClientQuotasRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterUserScramCredentialsRequestData;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
 import io.splashdam.shaded.kafka.common.message.ConsumerGroupDescribeRequestData;
 import io.splashdam.shaded.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import io.splashdam.shaded.kafka.common.message.CreateAclsRequestData;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.CreateTopicsRequestData;
+import io.splashdam.shaded.kafka.common.message.DeleteAclsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteGroupsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteRecordsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData;
+import io.splashdam.shaded.kafka.common.message.DescribeAclsRequestData;
+import io.splashdam.shaded.kafka.common.message.DescribeClientQuotasRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeClusterRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeConfigsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeGroupsRequestData;
@@ -25,6 +31,7 @@ import io.splashdam.shaded.kafka.common.message.DescribeProducersRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeQuorumRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeTransactionsRequestData;
+import io.splashdam.shaded.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
 import io.splashdam.shaded.kafka.common.message.EndTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.FindCoordinatorRequestData;
@@ -54,6 +61,7 @@ import io.splashdam.wire.RequestHeader;
 import io.splashdam.wire.ResponseEncoder;
 import io.splashdam.wire.ResponseErrors;
 import io.splashdam.wire.SupportedApis;
+import io.splashdam.wire.ThrottleTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -71,6 +79,7 @@ public final class ApiRouter implements FrameHandler {
     /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
     private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
 
+    private final ApiContext context;
     private final SupportedApis apis;
     private final RequestDecoder decoder;
     private final Map<Short, Route<?>> routes = new HashMap<>();
@@ -84,6 +93,7 @@ public final class ApiRouter implements FrameHandler {
      * @param watch measures how long requests take
      */
     public ApiRouter(ApiContext context, RequestTimer watch) {
+        this.context = context;
         this.watch = watch;
         apis = context.image().get().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
         decoder = new RequestDecoder(apis);
@@ -111,6 +121,9 @@ public final class ApiRouter implements FrameHandler {
         route(26, EndTxnRequestData.class, new EndTxn(context));
         route(27, WriteTxnMarkersRequestData.class, new WriteTxnMarkers(context));
         route(28, TxnOffsetCommitRequestData.class, new TxnOffsetCommit(context));
+        route(29, DescribeAclsRequestData.class, new DescribeAcls(context));
+        route(30, CreateAclsRequestData.class, new CreateAcls(context));
+        route(31, DeleteAclsRequestData.class, new DeleteAcls(context));
         route(32, DescribeConfigsRequestData.class, new DescribeConfigs(context));
         route(33, AlterConfigsRequestData.class, new AlterConfigs(context));
         route(35, DescribeLogDirsRequestData.class, new DescribeLogDirs(context));
@@ -119,6 +132,10 @@ public final class ApiRouter implements FrameHandler {
         route(43, ElectLeadersRequestData.class, new ElectLeaders(context));
         route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(context));
         route(47, OffsetDeleteRequestData.class, new OffsetDelete(context));
+        route(48, DescribeClientQuotasRequestData.class, new DescribeClientQuotas(context));
+        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(context));
+        route(50, DescribeUserScramCredentialsRequestData.class, new DescribeUserScramCredentials(context));
+        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(context));
         route(55, DescribeQuorumRequestData.class, new DescribeQuorum(context));
         route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(context));
         route(60, DescribeClusterRequestData.class, new DescribeCluster(context));
@@ -146,10 +163,13 @@ public final class ApiRouter implements FrameHandler {
                 PendingResponse pendingResponse,
                 RequestHeader header,
                 ApiMessage body,
+                RequestContext requestContext,
                 RequestTimer.TimedRequest timedRequest) {
-            RequestContext requestContext =
-                    new RequestContext(header.version(), orEmpty(header.clientId()), host(connection.peer()));
             api.handle(request.cast(body), requestContext).whenComplete((response, failure) -> {
+                int throttleMs = requestContext.throttle().throttleMs();
+                if (throttleMs > 0 && response != null) {
+                    ThrottleTime.set(response, throttleMs);
+                }
                 send(connection, pendingResponse, header, response, failure);
                 reportErrors(timedRequest, header, response);
             });
@@ -161,36 +181,76 @@ public final class ApiRouter implements FrameHandler {
 
     @Override
     public void onFrame(Connection connection, Frame frame) {
+        if (context.quotas().isEmpty()) {
+            dispatch(connection, frame);
+            return;
+        }
+        long startNs = watch.nowNs();
+        RequestThrottle throttle = dispatch(connection, frame);
+        throttle.chargeTime(watch.nowNs() - startNs);
+    }
+
+    private RequestThrottle dispatch(Connection connection, Frame frame) {
+        int bytes = frame.bytes().readableBytes();
+        ClientSession session = ClientSession.of(connection, context);
         DecodedRequest decodedRequest = decoder.decode(frame);
         if (decodedRequest instanceof DecodedRequest.Produce toProduce) {
+            RequestContext requestContext = session.begin(toProduce.header(), false, watch);
+            requestContext.throttle().chargeProduce(bytes);
             produce.handle(
                     connection,
                     connection.expectResponse(),
                     frame,
                     toProduce,
+                    requestContext,
                     watch.begin(toProduce.header(), connection));
-            return;
+            return requestContext.throttle();
         }
         frame.release();
         if (decodedRequest instanceof DecodedRequest.Fetch toFetch) {
-            fetch.handle(connection, connection.expectResponse(), toFetch, watch.begin(toFetch.header(), connection));
+            RequestContext requestContext =
+                    session.begin(toFetch.header(), toFetch.request().replicaId() >= 0, watch);
+            fetch.handle(
+                    connection,
+                    connection.expectResponse(),
+                    toFetch,
+                    requestContext,
+                    watch.begin(toFetch.header(), connection));
+            return requestContext.throttle();
         } else if (decodedRequest instanceof DecodedRequest.Request request) {
-            respond(connection, request);
+            RequestContext requestContext = session.begin(request.header(), isBetweenBrokers(request.body()), watch);
+            respond(connection, request, requestContext);
+            return requestContext.throttle();
         } else if (decodedRequest instanceof DecodedRequest.UnsupportedApiVersions versions) {
             connection.expectResponse().send(ApiVersionsResponse.createForUnsupportedVersion(apis, versions.header()));
         } else if (decodedRequest instanceof DecodedRequest.Invalid invalid) {
             connection.close(invalid.reason());
         }
+        return RequestThrottle.NONE;
     }
 
-    private void respond(Connection connection, DecodedRequest.Request request) {
+    private static boolean isBetweenBrokers(ApiMessage request) {
+        return request instanceof WriteTxnMarkersRequestData
+                || (request instanceof AddPartitionsToTxnRequestData add
+                        && !add.transactions().isEmpty())
+                || (request instanceof ListOffsetsRequestData list && list.replicaId() >= 0)
+                || (request instanceof OffsetForLeaderEpochRequestData epochs && epochs.replicaId() >= 0);
+    }
+
+    private void respond(Connection connection, DecodedRequest.Request request, RequestContext requestContext) {
         Route<?> route = routes.get(request.header().apiKey());
         if (route == null) {
             throw new IllegalStateException("Expected a route for every supported API, but there is none for key "
                     + request.header().apiKey());
         }
         RequestHeader header = request.header();
-        route.respond(connection, connection.expectResponse(), header, request.body(), watch.begin(header, connection));
+        route.respond(
+                connection,
+                connection.expectResponse(),
+                header,
+                request.body(),
+                requestContext,
+                watch.begin(header, connection));
     }
 
     /**
@@ -225,23 +285,10 @@ public final class ApiRouter implements FrameHandler {
         timedRequest.ended(WAITS_FOR_GROUP.contains(header.apiKey()) ? Long.MAX_VALUE : 0);
     }
 
-    private static String orEmpty(@Nullable String text) {
-        return text == null ? "" : text;
-    }
-
-    /**
-     * Removes the port and brackets from an address: {@code /127.0.0.1:5000} becomes {@code /127.0.0.1}, and {@code
-     * /[::1]:5000} becomes {@code /::1}.
-     */
-    private static String host(String peer) {
-        int colon = peer.lastIndexOf(':');
-        String host = colon < 0 ? peer : peer.substring(0, colon);
-        return host.replace("[", "").replace("]", "");
-    }
-
     @Override
     public void onClose(Connection connection) {
         fetch.onClose(connection);
+        ClientSession.of(connection, context).onClose();
     }
 
     /** Returns the number of Fetch requests that wait for records. */

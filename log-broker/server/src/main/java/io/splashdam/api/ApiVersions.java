@@ -10,8 +10,12 @@ import java.util.concurrent.CompletionStage;
 /**
  * ApiVersions (key 18), versions 0 to 5: returns the supported APIs and features. {@link ApiVersionsResponse} describes
  * the versions.
+ *
+ * <p>Requires no permission, and is exempt from quotas.
  */
 final class ApiVersions implements RequestHandler<ApiVersionsRequestData> {
+    static final short KEY = 18;
+
     private final ApiContext context;
     private final SupportedApis apis;
 

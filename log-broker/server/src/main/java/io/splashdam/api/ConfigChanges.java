@@ -1,9 +1,14 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Caller;
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.ConfigChange;
 import io.splashdam.config.TopicNames;
 import io.splashdam.controller.Controller.Outcome;
+import io.splashdam.observe.EventLine;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,34 +38,52 @@ final class ConfigChanges {
     }
 
     /** Changes the given configs and leaves the others unchanged. */
-    CompletableFuture<Result> alter(byte type, String name, List<ConfigChange> changes, boolean validateOnly) {
-        return switch (type) {
-            case ConfigResources.TOPIC -> {
-                Result refusal = checkTopicName(name);
-                yield refusal == null
-                        ? of(context.topics().alterConfigs(name, changes, validateOnly))
-                        : CompletableFuture.completedFuture(refusal);
-            }
-            case ConfigResources.BROKER -> of(context.brokers().alterConfigs(name, changes, validateOnly));
-            case ConfigResources.GROUP -> of(context.groupSettings().alterConfigs(name, changes, validateOnly));
-            case ConfigResources.BROKER_LOGGER -> refused(ErrorCode.INVALID_REQUEST, Loggers.NOT_CHANGEABLE);
-            default -> refused(ErrorCode.INVALID_REQUEST, ConfigResources.unsupported(type));
+    CompletableFuture<Result> alter(
+            byte type, String name, List<ConfigChange> changes, boolean validateOnly, Permissions permissions) {
+        Result refusal = check(type, name, permissions);
+        if (refusal != null) {
+            return CompletableFuture.completedFuture(refusal);
+        }
+        Caller caller = permissions.caller();
+        CompletableFuture<Outcome> change = switch (type) {
+            case ConfigResources.TOPIC -> context.topicsFor(permissions).alterConfigs(name, changes, validateOnly);
+            case ConfigResources.BROKER ->
+                context.brokers().onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
+            default -> context.groupSettings().onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
         };
+        EventLine event =
+                event(type, name, changes.stream().map(ConfigChange::name).toList());
+        return change.thenApply(outcome -> Result.of(AuditEvents.record(permissions, event, validateOnly, outcome)));
     }
 
     /** Replaces all configs by {@code configs}. */
-    CompletableFuture<Result> replace(byte type, String name, Map<String, String> configs, boolean validateOnly) {
+    CompletableFuture<Result> replace(
+            byte type, String name, Map<String, String> configs, boolean validateOnly, Permissions permissions) {
+        Result refusal = check(type, name, permissions);
+        if (refusal != null) {
+            return CompletableFuture.completedFuture(refusal);
+        }
+        Caller caller = permissions.caller();
+        CompletableFuture<Outcome> change = switch (type) {
+            case ConfigResources.TOPIC -> context.topicsFor(permissions).replaceConfigs(name, configs, validateOnly);
+            case ConfigResources.BROKER ->
+                context.brokers().onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
+            default -> context.groupSettings().onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
+        };
+        EventLine event = event(type, name, configs.keySet());
+        return change.thenApply(outcome -> Result.of(AuditEvents.record(permissions, event, validateOnly, outcome)));
+    }
+
+    private static @Nullable Result check(byte type, String name, Permissions permissions) {
+        Outcome refusal = Refusals.ofConfigs(permissions, AclOperation.ALTER_CONFIGS, type, name);
+        if (refusal != null) {
+            return Result.of(refusal);
+        }
         return switch (type) {
-            case ConfigResources.TOPIC -> {
-                Result refusal = checkTopicName(name);
-                yield refusal == null
-                        ? of(context.topics().replaceConfigs(name, configs, validateOnly))
-                        : CompletableFuture.completedFuture(refusal);
-            }
-            case ConfigResources.BROKER -> of(context.brokers().replaceConfigs(name, configs, validateOnly));
-            case ConfigResources.GROUP -> of(context.groupSettings().replaceConfigs(name, configs, validateOnly));
-            case ConfigResources.BROKER_LOGGER -> refused(ErrorCode.INVALID_REQUEST, Loggers.NOT_CHANGEABLE);
-            default -> refused(ErrorCode.INVALID_REQUEST, ConfigResources.unsupported(type));
+            case ConfigResources.TOPIC -> checkTopicName(name);
+            case ConfigResources.BROKER, ConfigResources.GROUP -> null;
+            case ConfigResources.BROKER_LOGGER -> new Result(ErrorCode.INVALID_REQUEST, Loggers.NOT_CHANGEABLE);
+            default -> new Result(ErrorCode.INVALID_REQUEST, ConfigResources.unsupported(type));
         };
     }
 
@@ -72,8 +95,13 @@ final class ConfigChanges {
         return badName == null ? null : new Result(ErrorCode.INVALID_TOPIC_EXCEPTION, badName);
     }
 
-    private static CompletableFuture<Result> of(CompletableFuture<Outcome> outcome) {
-        return outcome.thenApply(Result::of);
+    /** The values are left out, because they may be secrets. */
+    private static EventLine event(byte type, String name, Collection<String> keys) {
+        String typeName = type == ConfigResources.TOPIC ? "TOPIC" : type == ConfigResources.BROKER ? "BROKER" : "GROUP";
+        return EventLine.of("config.changed")
+                .with("type", typeName)
+                .with("name", name)
+                .with("keys", String.join(",", keys));
     }
 
     static CompletableFuture<Result> refused(ErrorCode error, String message) {

@@ -1,6 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
+import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.assignor.Assignment;
 import io.splashdam.coordinator.group.ConsumerGroupDescription;
 import io.splashdam.coordinator.group.ConsumerGroupDescription.DescribedMember;
@@ -12,12 +15,15 @@ import io.splashdam.shaded.kafka.common.message.ConsumerGroupDescribeResponseDat
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * ConsumerGroupDescribe (key 69), versions 0 and 1: describes groups that use the consumer protocol (KIP-848), with
  * their members, current and target assignments.
  *
  * <p>Version 0 is flexible. Version 1 adds the protocol that each member uses.
+ *
+ * <p>Requires DESCRIBE on each group and on the topics that are assigned to its members.
  */
 final class ConsumerGroupDescribe implements RequestHandler<ConsumerGroupDescribeRequestData> {
     private static final byte CLASSIC = 0;
@@ -32,17 +38,37 @@ final class ConsumerGroupDescribe implements RequestHandler<ConsumerGroupDescrib
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             ConsumerGroupDescribeRequestData request, RequestContext requestContext) {
-        return context.groups().describeConsumerGroups(request.groupIds()).thenApply(groups -> {
+        Permissions permissions = requestContext.permissions();
+        Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groupIds());
+        return context.groups().describeConsumerGroups(ids.allowed()).thenApply(groups -> {
             ConsumerGroupDescribeResponseData response = new ConsumerGroupDescribeResponseData();
+            ids.refused()
+                    .forEach(id -> response.groups()
+                            .add(new DescribedGroup()
+                                    .setGroupId(id)
+                                    .setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code())));
             for (ConsumerGroupDescription group : groups) {
                 DescribedGroup described = toWire(group);
                 if (request.includeAuthorizedOperations() && group.error().isNone()) {
-                    described.setAuthorizedOperations(AuthorizedOperations.GROUP);
+                    described.setAuthorizedOperations(AuthorizedOperations.ofGroup(permissions, group.groupId()));
                 }
-                response.groups().add(described);
+                response.groups().add(ifTopicsAreVisible(described, permissions));
             }
             return response;
         });
+    }
+
+    private static DescribedGroup ifTopicsAreVisible(DescribedGroup group, Permissions permissions) {
+        boolean isAllowed = group.members().stream()
+                .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
+                .flatMap(assignment -> assignment.topicPartitions().stream())
+                .allMatch(topic -> permissions.authorizeTopic(AclOperation.DESCRIBE, topic.topicName()));
+        return isAllowed
+                ? group
+                : new DescribedGroup()
+                        .setGroupId(group.groupId())
+                        .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
+                        .setErrorMessage(Refusals.message(AclOperation.DESCRIBE, "topics of the group"));
     }
 
     private DescribedGroup toWire(ConsumerGroupDescription group) {

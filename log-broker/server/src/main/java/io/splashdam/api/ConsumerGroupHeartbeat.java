@@ -1,5 +1,7 @@
 package io.splashdam.api;
 
+import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.assignor.Assignment;
 import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatRequest;
 import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatResponse;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 0 is flexible, and the broker generates the member id. From version 1, the client generates it, and may
  * subscribe by a regular expression.
+ *
+ * <p>Requires READ on the group and DESCRIBE on the subscribed topics. A regular expression only matches such topics.
  */
 final class ConsumerGroupHeartbeat implements RequestHandler<ConsumerGroupHeartbeatRequestData> {
     private static final int FIRST_WITH_CLIENTS_ID = 1;
@@ -33,6 +38,16 @@ final class ConsumerGroupHeartbeat implements RequestHandler<ConsumerGroupHeartb
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             ConsumerGroupHeartbeatRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeGroup(AclOperation.READ, request.groupId())) {
+            return Futures.completed(
+                    new ConsumerGroupHeartbeatResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
+        }
+        for (String topic : Objects.requireNonNullElse(request.subscribedTopicNames(), List.<String>of())) {
+            if (!requestContext.permissions().authorizeTopic(AclOperation.DESCRIBE, topic)) {
+                return Futures.completed(new ConsumerGroupHeartbeatResponseData()
+                        .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+            }
+        }
         return context.groups()
                 .consumerHeartbeat(toCore(request, requestContext), requestContext.version() >= FIRST_WITH_CLIENTS_ID)
                 .thenApply(ConsumerGroupHeartbeat::toWire);
@@ -52,7 +67,8 @@ final class ConsumerGroupHeartbeat implements RequestHandler<ConsumerGroupHeartb
                 request.serverAssignor(),
                 owned(request.topicPartitions()),
                 requestContext.clientId(),
-                requestContext.host());
+                requestContext.host(),
+                requestContext.permissions()::allowsDescribing);
     }
 
     private static @Nullable Assignment owned(

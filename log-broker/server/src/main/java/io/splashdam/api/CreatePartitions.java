@@ -1,6 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -17,13 +20,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * CreatePartitions (key 37), versions 0 to 3: adds partitions to topics (KIP-195).
  *
- * <p>Version 2 is flexible. Version 3 adds THROTTLING_QUOTA_EXCEEDED, which is never returned, because there are no
- * quotas.
+ * <p>Version 2 is flexible. Version 3 adds THROTTLING_QUOTA_EXCEEDED (KIP-599).
  *
  * <p>On a single node, replica assignments must consist of this node alone. The timeout of the request is ignored: the
  * response is sent when this broker has applied the change, or when no controller has responded.
+ *
+ * <p>Requires ALTER on each topic.
  */
 final class CreatePartitions implements RequestHandler<CreatePartitionsRequestData> {
+    private static final int FIRST_WITH_THROTTLING = 3;
+
     private final ApiContext context;
 
     CreatePartitions(ApiContext context) {
@@ -43,17 +49,36 @@ final class CreatePartitions implements RequestHandler<CreatePartitionsRequestDa
                 parts.add(
                         isTwice
                                 ? Futures.completed(result(topic, ErrorCode.INVALID_REQUEST, "Duplicate topic name."))
-                                : grow(topic, request.validateOnly()));
+                                : grow(topic, request.validateOnly(), requestContext));
             }
         }
         return Futures.combine(parts, results -> new CreatePartitionsResponseData().setResults(results));
     }
 
-    private CompletionStage<CreatePartitionsTopicResult> grow(CreatePartitionsTopic topic, boolean validateOnly) {
+    private CompletionStage<CreatePartitionsTopicResult> grow(
+            CreatePartitionsTopic topic, boolean validateOnly, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+        if (!permissions.authorizeTopic(AclOperation.ALTER, topic.name())) {
+            return Futures.completed(
+                    result(topic, ErrorCode.TOPIC_AUTHORIZATION_FAILED, Refusals.message(AclOperation.ALTER, "topic")));
+        }
+        TopicImage known = context.topic(topic.name());
+        // In a cluster, the topic may exist although this broker does not know it yet.
+        long partitions = validateOnly ? 0 : (long) topic.count() - (known == null ? 0 : known.partitions());
         List<CreatePartitionsAssignment> assignments = topic.assignments();
-        return context.topics()
-                .addPartitions(
-                        topic.name(), topic.count(), assignments == null ? null : brokers(assignments), validateOnly)
+        return requestContext
+                .throttle()
+                .mutate(
+                        partitions,
+                        requestContext.version() >= FIRST_WITH_THROTTLING,
+                        () -> context.topicsFor(permissions)
+                                .addPartitions(
+                                        topic.name(),
+                                        topic.count(),
+                                        assignments == null ? null : brokers(assignments),
+                                        validateOnly))
+                .thenApply(outcome -> AuditEvents.record(
+                        permissions, AuditEvents.ofRequest("CreatePartitions", topic.name()), validateOnly, outcome))
                 .thenApply(outcome ->
                         result(topic, outcome.error(), outcome.error().isNone() ? null : outcome.message()));
     }

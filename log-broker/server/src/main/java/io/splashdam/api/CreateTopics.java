@@ -1,7 +1,10 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.config.ConfigDescription;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.Controller.Outcome;
@@ -29,8 +32,12 @@ import java.util.stream.Collectors;
  *
  * <p>On a single node, replica assignments must consist of this node alone. The timeout of the request is ignored: the
  * response is sent when this broker has applied the change, or when no controller has responded.
+ *
+ * <p>Requires CREATE on each topic or on the cluster. The configs are only returned with DESCRIBE_CONFIGS on the topic.
  */
 final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
+    private static final int FIRST_WITH_THROTTLING = 6;
+
     private final ApiContext context;
     private final RejectedTopicLog rejectedTopicLog;
 
@@ -79,6 +86,13 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
 
     private CompletionStage<CreatableTopicResult> create(
             CreatableTopic topic, boolean validateOnly, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+        if (!permissions.authorizeClusterOrTopic(AclOperation.CREATE, topic.name())) {
+            return Futures.completed(refused(
+                    topic.name(),
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                    Refusals.message(AclOperation.CREATE, "topic")));
+        }
         Map<String, String> configs = new HashMap<>();
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
         List<PartitionReplicas> assignments = topic.assignments().stream()
@@ -86,21 +100,34 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
                 .toList();
         NewTopic newTopic =
                 new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), configs, assignments);
-        return context.topics().create(newTopic, validateOnly).thenApply(outcome -> {
+        int partitions = validateOnly || context.topic(topic.name()) != null
+                ? 0
+                : context.topics().partitionsOf(newTopic);
+        var creation = requestContext
+                .throttle()
+                .mutate(
+                        partitions,
+                        requestContext.version() >= FIRST_WITH_THROTTLING,
+                        () -> context.topicsFor(permissions).create(newTopic, validateOnly));
+        return creation.thenApply(outcome -> {
+            AuditEvents.record(permissions, AuditEvents.ofRequest("CreateTopics", topic.name()), validateOnly, outcome);
             if (outcome.isDone()) {
-                return created(newTopic, outcome);
+                return created(newTopic, outcome, permissions);
             }
             rejectedTopicLog.onRefused(topic.name(), outcome, requestContext);
             return refused(outcome, topic.name());
         });
     }
 
-    private CreatableTopicResult created(NewTopic newTopic, Outcome outcome) {
-        CreatableTopicResult result = new CreatableTopicResult()
-                .setName(newTopic.name())
-                .setNumPartitions(context.topics().partitionsOf(newTopic))
-                .setReplicationFactor((short) context.topics().replicationFactorOf(newTopic))
-                .setConfigs(configs(newTopic.configs()));
+    private CreatableTopicResult created(NewTopic newTopic, Outcome outcome, Permissions permissions) {
+        CreatableTopicResult result = new CreatableTopicResult().setName(newTopic.name());
+        if (permissions.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, newTopic.name())) {
+            result.setNumPartitions(context.topics().partitionsOf(newTopic))
+                    .setReplicationFactor((short) context.topics().replicationFactorOf(newTopic))
+                    .setConfigs(configs(newTopic.configs()));
+        } else {
+            result.setTopicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
+        }
         TopicImage topic = outcome.topic();
         return topic == null ? result : result.setTopicId(TopicIds.toWire(topic.id()));
     }

@@ -1,11 +1,11 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.shaded.kafka.common.message.DeleteGroupsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteGroupsResponseData;
 import io.splashdam.shaded.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +14,8 @@ import java.util.concurrent.CompletionStage;
  * DeleteGroups (key 42), versions 0 to 3: deletes empty groups of both protocols with their offsets.
  *
  * <p>Version 1 adds the throttle time. Version 2 is flexible. Version 3 adds error messages.
+ *
+ * <p>Requires DELETE on each group.
  */
 final class DeleteGroups implements RequestHandler<DeleteGroupsRequestData> {
     private static final int FIRST_WITH_MESSAGE = 3;
@@ -27,12 +29,20 @@ final class DeleteGroups implements RequestHandler<DeleteGroupsRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DeleteGroupsRequestData request, RequestContext requestContext) {
-        List<String> groups = new ArrayList<>(new LinkedHashSet<>(request.groupsNames()));
+        Refusals.Groups ids = Refusals.ofGroups(
+                requestContext.permissions(), AclOperation.DELETE, new LinkedHashSet<>(request.groupsNames()));
+        List<String> groups = ids.allowed();
         return context.groups().deleteGroups(groups).thenApply(errors -> {
             DeleteGroupsResponseData response = new DeleteGroupsResponseData();
             for (int i = 0; i < groups.size(); i++) {
+                if (errors.get(i).isNone()) {
+                    requestContext.permissions().audit(AuditEvents.ofRequest("DeleteGroups", groups.get(i)));
+                }
                 response.results().add(result(groups.get(i), errors.get(i), requestContext.version()));
             }
+            ids.refused()
+                    .forEach(id -> response.results()
+                            .add(result(id, ErrorCode.GROUP_AUTHORIZATION_FAILED, requestContext.version())));
             return response;
         });
     }

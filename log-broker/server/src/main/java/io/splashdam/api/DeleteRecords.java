@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.log.PartitionLog;
 import io.splashdam.partition.CommitCallback;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Version 2 is flexible. As in Kafka, requests for internal topics and for topics with {@code
  * cleanup.policy=compact} alone are rejected.
+ *
+ * <p>Requires DELETE on each topic.
  */
 final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
     private static final long HIGH_WATERMARK = -1;
@@ -56,12 +59,19 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         Queue<Moved> moved = new ConcurrentLinkedQueue<>();
         for (DeleteRecordsTopic topic : request.topics()) {
             if (!topic.partitions().isEmpty()) {
-                topics.add(delete(topic, moved));
+                topics.add(
+                        requestContext.permissions().authorizeTopic(AclOperation.DELETE, topic.name())
+                                ? delete(topic, moved)
+                                : Futures.completed(unauthorized(topic)));
             }
         }
         CompletionStage<DeleteRecordsResponseData> combined = Futures.combine(topics, results -> {
             DeleteRecordsResponseData response = new DeleteRecordsResponseData();
             response.topics().addAll(results);
+            for (Moved each : moved) {
+                String target = each.partition() + " below " + each.result().lowWatermark();
+                requestContext.permissions().audit(AuditEvents.ofRequest("DeleteRecords", target));
+            }
             return response;
         });
         return combined.thenCompose(response -> whenForced(response, moved))
@@ -142,6 +152,13 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
             result.partitions().addAll(results);
             return result;
         });
+    }
+
+    private static DeleteRecordsTopicResult unauthorized(DeleteRecordsTopic topic) {
+        var result = new DeleteRecordsTopicResult().setName(topic.name());
+        topic.partitions()
+                .forEach(wanted -> result.partitions().add(refused(wanted, ErrorCode.TOPIC_AUTHORIZATION_FAILED)));
+        return result;
     }
 
     private ErrorCode check(String name) {

@@ -1,8 +1,12 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.controller.Controller.Outcome;
+import io.splashdam.controller.Topics;
+import io.splashdam.observe.EventLine;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
@@ -10,12 +14,13 @@ import io.splashdam.shaded.kafka.common.message.DeleteTopicsResponseData;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +28,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 3 adds TOPIC_DELETION_DISABLED. Version 4 is flexible. Version 5 adds error messages. From version 6,
  * topics are identified by name or by id.
+ *
+ * <p>Requires DELETE on each topic or on the cluster. Only a client with DESCRIBE on a topic learns its name or that it is
+ * missing.
  */
 final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
     private static final int FIRST_WITH_DISABLED = 3;
+    private static final int FIRST_WITH_THROTTLING = 5;
     private static final int FIRST_WITH_IDS = 6;
 
     private final ApiContext context;
@@ -40,12 +49,14 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
         List<CompletionStage<DeletableTopicResult>> parts = new ArrayList<>();
         Set<TopicImage> seen = new HashSet<>();
         List<DeleteTopicState> wanted = wanted(request, requestContext.version());
+        Map<DeleteTopicState, Long> counts =
+                wanted.stream().collect(Collectors.groupingBy(each -> each, Collectors.counting()));
         Set<DeleteTopicState> twice = new LinkedHashSet<>();
         for (DeleteTopicState each : wanted) {
-            if (hasNameOrId(each) && Collections.frequency(wanted, each) > 1) {
+            if (hasNameOrId(each) && counts.getOrDefault(each, 0L) > 1) {
                 twice.add(each);
             } else {
-                parts.add(delete(each, seen, requestContext.version()));
+                parts.add(delete(each, seen, requestContext));
             }
         }
         twice.forEach(each -> parts.add(refused(
@@ -77,7 +88,11 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
         return !wanted.topicId().equals(Uuid.ZERO_UUID);
     }
 
-    private CompletionStage<DeletableTopicResult> delete(DeleteTopicState wanted, Set<TopicImage> seen, short version) {
+    private CompletionStage<DeletableTopicResult> delete(
+            DeleteTopicState wanted, Set<TopicImage> seen, RequestContext requestContext) {
+        short version = requestContext.version();
+        Permissions permissions = requestContext.permissions();
+
         String name = wanted.name();
         boolean hasId = hasId(wanted);
         if (!hasNameOrId(wanted)) {
@@ -95,7 +110,19 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     "Topic deletion is disabled (delete.topic.enable=false).");
         }
         TopicImage topic = find(name, wanted.topicId());
-        if (topic == null && !context.image().get().isCluster()) {
+        String known = topic == null ? name : topic.name();
+        boolean isVisible = known == null || permissions.allowsDescribing(known);
+        boolean isAllowed = permissions.allowsCluster(AclOperation.DELETE)
+                || (known != null
+                        && (hasId || permissions.authorizeTopic(AclOperation.DESCRIBE, known))
+                        && permissions.authorizeTopic(AclOperation.DELETE, known));
+        if (!isAllowed && (topic != null || !isVisible)) {
+            return refused(
+                    isVisible ? wanted.duplicate().setName(known) : wanted,
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                    Refusals.message(AclOperation.DELETE, "topic"));
+        }
+        if (topic == null && !(isAllowed && context.image().get().isCluster())) {
             return hasId
                     ? refused(wanted, ErrorCode.UNKNOWN_TOPIC_ID, "There is no topic with this id.")
                     : refused(wanted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
@@ -106,11 +133,18 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     ErrorCode.INVALID_REQUEST,
                     "The provided topic name maps to an ID that was already supplied.");
         }
+        int partitions = topic == null ? 0 : topic.partitions();
+        Topics topics = context.topicsFor(permissions);
+        EventLine event = AuditEvents.ofRequest("DeleteTopics", known == null ? wanted.topicId() : known);
         // In a cluster, this broker's image may be behind, so the controller has to look up the name.
-        CompletionStage<Outcome> deletion = name == null
-                ? context.topics().delete(TopicIds.fromWire(wanted.topicId()))
-                : context.topics().delete(name);
-        return deletion.thenApply(outcome -> result(wanted, outcome.isDone() ? outcome.topic() : topic, outcome));
+        CompletionStage<Outcome> deletion = requestContext
+                .throttle()
+                .mutate(
+                        partitions,
+                        requestContext.version() >= FIRST_WITH_THROTTLING,
+                        () -> name == null ? topics.delete(TopicIds.fromWire(wanted.topicId())) : topics.delete(name));
+        return deletion.thenApply(outcome -> AuditEvents.record(permissions, event, false, outcome))
+                .thenApply(outcome -> result(wanted, outcome.isDone() ? outcome.topic() : topic, outcome));
     }
 
     private static DeletableTopicResult result(DeleteTopicState wanted, @Nullable TopicImage topic, Outcome outcome) {

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>From version 1, clients can ask for brokers or controllers; only brokers are supported. From version 2, they can
  * ask for fenced brokers (KIP-1073).
+ *
+ * <p>Requires no permission.
  */
 final class DescribeCluster implements RequestHandler<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
@@ -37,7 +39,7 @@ final class DescribeCluster implements RequestHandler<DescribeClusterRequestData
                             + request.endpointType() + "."));
         }
         if (request.includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
+            response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(requestContext.permissions()));
         }
         ListenerView view = ListenerView.of(context);
         response.setClusterId(view.image().clusterId())

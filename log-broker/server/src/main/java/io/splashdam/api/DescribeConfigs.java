@@ -1,11 +1,14 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.ConfigDescription;
 import io.splashdam.config.ConfigDescription.Synonym;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.config.TopicNames;
+import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.shaded.kafka.common.message.DescribeConfigsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.splashdam.shaded.kafka.common.message.DescribeConfigsResponseData;
@@ -23,6 +26,8 @@ import java.util.concurrent.CompletionStage;
  * <p>Version 1 returns sources and synonyms. Version 3 adds types and documentation. Version 4 is flexible.
  *
  * <p>For brokers, the empty name stands for the dynamic configs of all brokers. Client metrics are not supported.
+ *
+ * <p>Requires DESCRIBE_CONFIGS on each topic or group, and on the cluster for brokers.
  */
 final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData> {
     private final ApiContext context;
@@ -36,7 +41,7 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
             DescribeConfigsRequestData request, RequestContext requestContext) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         for (DescribeConfigsResource resource : request.resources()) {
-            DescribeConfigsResult result = describe(resource, request)
+            DescribeConfigsResult result = describe(resource, request, requestContext.permissions())
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
             response.results().add(result);
@@ -44,7 +49,13 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
         return Futures.completed(response);
     }
 
-    private DescribeConfigsResult describe(DescribeConfigsResource resource, DescribeConfigsRequestData request) {
+    private DescribeConfigsResult describe(
+            DescribeConfigsResource resource, DescribeConfigsRequestData request, Permissions permissions) {
+        Outcome refusal = Refusals.ofConfigs(
+                permissions, AclOperation.DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName());
+        if (refusal != null) {
+            return refused(refusal.error(), refusal.message());
+        }
         switch (resource.resourceType()) {
             case ConfigResources.TOPIC:
                 return describeTopic(resource, request);

@@ -1,6 +1,8 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.GroupDescription;
 import io.splashdam.coordinator.group.GroupDescription.DescribedMember;
 import io.splashdam.shaded.kafka.common.message.DescribeGroupsRequestData;
@@ -17,6 +19,8 @@ import java.util.concurrent.CompletionStage;
  * <p>Version 1 adds the throttle time, version 3 authorized operations, and version 4 instance ids. Version 5 is
  * flexible. Version 6 returns GROUP_ID_NOT_FOUND with a message for unknown groups; older versions describe them as
  * dead, without an error (KIP-1043).
+ *
+ * <p>Requires DESCRIBE on each group.
  */
 final class DescribeGroups implements RequestHandler<DescribeGroupsRequestData> {
     private static final int FIRST_WITH_NOT_FOUND = 6;
@@ -30,20 +34,28 @@ final class DescribeGroups implements RequestHandler<DescribeGroupsRequestData> 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeGroupsRequestData request, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+        Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groups());
         short version = requestContext.version();
         boolean withOperations = request.includeAuthorizedOperations();
-        return context.groups()
-                .describeGroups(request.groups())
-                .thenApply(groups -> toWire(groups, version, withOperations));
+        return context.groups().describeGroups(ids.allowed()).thenApply(groups -> {
+            var response = toWire(groups, version, withOperations, permissions);
+            ids.refused()
+                    .forEach(id -> response.groups()
+                            .add(new DescribedGroup()
+                                    .setGroupId(id)
+                                    .setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code())));
+            return response;
+        });
     }
 
     private static DescribeGroupsResponseData toWire(
-            List<GroupDescription> groups, short version, boolean withOperations) {
+            List<GroupDescription> groups, short version, boolean withOperations, Permissions permissions) {
         DescribeGroupsResponseData response = new DescribeGroupsResponseData();
         for (GroupDescription group : groups) {
             DescribedGroup described = toWire(group, version);
             if (withOperations && described.errorCode() == ErrorCode.NONE.code()) {
-                described.setAuthorizedOperations(AuthorizedOperations.GROUP);
+                described.setAuthorizedOperations(AuthorizedOperations.ofGroup(permissions, group.groupId()));
             }
             response.groups().add(described);
         }

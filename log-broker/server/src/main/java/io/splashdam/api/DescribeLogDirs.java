@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.log.disk.DiskSpace;
 import io.splashdam.partition.Partition;
 import io.splashdam.shaded.kafka.common.message.DescribeLogDirsRequestData;
@@ -25,6 +26,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>There is one log directory. A broker that stores its data in memory calls it {@code memory}. The journal is not
  * counted, because it does not belong to any partition.
+ *
+ * <p>Requires DESCRIBE on the cluster.
  */
 final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
@@ -43,6 +46,11 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeLogDirsRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeCluster(AclOperation.DESCRIBE)) {
+            return Futures.completed(
+                    new DescribeLogDirsResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
+        }
+
         DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(name());
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         response.results().add(result);

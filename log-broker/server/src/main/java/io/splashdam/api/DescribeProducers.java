@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.TopicNames;
 import io.splashdam.partition.Partition;
 import io.splashdam.producer.ActiveProducer;
@@ -20,6 +21,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * DescribeProducers (key 61), version 0: returns the active producers of partitions, with their sequence numbers and
  * open transactions (KIP-664). Followers respond too.
+ *
+ * <p>Requires READ on each topic.
  */
 final class DescribeProducers implements RequestHandler<DescribeProducersRequestData> {
     private final ApiContext context;
@@ -33,9 +36,22 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
             DescribeProducersRequestData request, RequestContext requestContext) {
         List<CompletionStage<TopicResponse>> topics = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
-            topics.add(describe(topic));
+            boolean isRefused = TopicNames.check(topic.name()) == null
+                    && !requestContext.permissions().authorizeTopic(AclOperation.READ, topic.name());
+            topics.add(isRefused ? Futures.completed(refused(topic)) : describe(topic));
         }
         return Futures.combine(topics, described -> new DescribeProducersResponseData().setTopics(described));
+    }
+
+    private static TopicResponse refused(TopicRequest topic) {
+        var response = new TopicResponse().setName(topic.name());
+        for (int number : topic.partitionIndexes()) {
+            response.partitions()
+                    .add(new PartitionResponse()
+                            .setPartitionIndex(number)
+                            .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+        }
+        return response;
     }
 
     private CompletionStage<TopicResponse> describe(TopicRequest topic) {

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletionStage;
  * ids.
  *
  * <p>This class serves a single node. In a cluster, the controller responds ({@link ForwardedApi}).
+ *
+ * <p>Requires DESCRIBE on the cluster.
  */
 final class DescribeQuorum implements RequestHandler<DescribeQuorumRequestData> {
     private final ApiContext context;
@@ -36,6 +38,10 @@ final class DescribeQuorum implements RequestHandler<DescribeQuorumRequestData> 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeQuorumRequestData request, RequestContext requestContext) {
+        ApiMessage unauthorized = ForwardedApi.authorize(request, requestContext);
+        if (unauthorized != null) {
+            return Futures.completed(unauthorized);
+        }
         DescribeQuorumResponseData response = new DescribeQuorumResponseData();
         boolean isKnown = namesOnlyMetadata(request);
         for (DescribeQuorumRequestData.TopicData topic : request.topics()) {

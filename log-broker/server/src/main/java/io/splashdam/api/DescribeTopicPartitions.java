@@ -1,9 +1,11 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.TopicNames;
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A page contains at most as many partitions as the client requests, and at most {@code
  * max.request.partition.size.limit}. Its cursor tells where the next page begins. If the cursor's topic has been
  * deleted, the page begins with the topic after it.
+ *
+ * <p>Requires DESCRIBE on each topic. A request for all topics returns only these.
  */
 final class DescribeTopicPartitions implements RequestHandler<DescribeTopicPartitionsRequestData> {
     private final ApiContext context;
@@ -40,7 +44,7 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
         int limit = Math.max(
                 1, Math.min(request.responsePartitionLimit(), context.config().maxPartitionsPerResponse()));
         ListenerView view = ListenerView.of(context);
-        TopicPage page = new TopicPage(view, limit, request.topics().isEmpty());
+        TopicPage page = new TopicPage(view, limit, request.topics().isEmpty(), requestContext.permissions());
         for (String name : names(view.image(), request)) {
             boolean isAtCursor = from != null && name.equals(from.topicName());
             if (from != null && name.compareTo(from.topicName()) < 0) {
@@ -87,9 +91,11 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
         final DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
         private final ListenerView view;
         private final boolean isOfAllTopics;
+        private final Permissions permissions;
         private int left;
 
-        TopicPage(ListenerView view, int limit, boolean isOfAllTopics) {
+        TopicPage(ListenerView view, int limit, boolean isOfAllTopics, Permissions permissions) {
+            this.permissions = permissions;
             this.view = view;
             this.left = limit;
             this.isOfAllTopics = isOfAllTopics;
@@ -98,7 +104,14 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
         /** Adds a topic, starting with {@code firstPartition}. Returns false if the page is full. */
         boolean add(String name, int firstPartition) {
             TopicImage topic = view.image().topic(name);
-            if (topic == null && isOfAllTopics) {
+            if (isOfAllTopics && (topic == null || !permissions.allowsDescribing(name))) {
+                return true;
+            }
+            if (!isOfAllTopics && !permissions.authorizeTopic(AclOperation.DESCRIBE, name)) {
+                response.topics()
+                        .add(new DescribeTopicPartitionsResponseTopic()
+                                .setName(name)
+                                .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
                 return true;
             }
             if (left == 0) {
@@ -119,14 +132,14 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
             return false;
         }
 
-        private static DescribeTopicPartitionsResponseTopic unknown(String name) {
+        private DescribeTopicPartitionsResponseTopic unknown(String name) {
             @Nullable String badName = TopicNames.check(name);
             ErrorCode error =
                     badName == null ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
             return new DescribeTopicPartitionsResponseTopic()
                     .setName(name)
                     .setErrorCode(error.code())
-                    .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+                    .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(permissions, name));
         }
 
         private DescribeTopicPartitionsResponseTopic described(TopicImage topic, int first, int end) {
@@ -134,7 +147,7 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
                     .setName(topic.name())
                     .setTopicId(TopicIds.toWire(topic.id()))
                     .setIsInternal(topic.isInternal())
-                    .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+                    .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(permissions, topic.name()));
             for (int number = first; number < end; number++) {
                 PartitionImage partition = view.image().partition(topic, number);
                 described

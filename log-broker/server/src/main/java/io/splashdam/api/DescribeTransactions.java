@@ -1,6 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
+import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.transaction.DescribedTransaction;
 import io.splashdam.coordinator.transaction.Transaction;
 import io.splashdam.shaded.kafka.common.message.DescribeTransactionsRequestData;
@@ -15,6 +18,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * DescribeTransactions (key 65), version 0: returns the state of transactional ids and the partitions of their open
  * transactions (KIP-664).
+ *
+ * <p>Requires DESCRIBE on each transactional id. Topics are left out unless the client has DESCRIBE on them.
  */
 final class DescribeTransactions implements RequestHandler<DescribeTransactionsRequestData> {
     private final ApiContext context;
@@ -26,18 +31,23 @@ final class DescribeTransactions implements RequestHandler<DescribeTransactionsR
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeTransactionsRequestData request, RequestContext requestContext) {
-        List<CompletionStage<DescribedTransaction>> described = new ArrayList<>();
+        Permissions permissions = requestContext.permissions();
+
+        List<CompletionStage<TransactionState>> described = new ArrayList<>();
         for (String transactionalId : request.transactionalIds()) {
-            described.add(context.transactions().describe(transactionalId));
+            described.add(
+                    permissions.authorizeTransaction(AclOperation.DESCRIBE, transactionalId)
+                            ? context.transactions()
+                                    .describe(transactionalId)
+                                    .thenApply(found -> toWire(found, permissions))
+                            : Futures.completed(new TransactionState()
+                                    .setTransactionalId(transactionalId)
+                                    .setErrorCode(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code())));
         }
-        return Futures.combine(
-                described,
-                all -> new DescribeTransactionsResponseData()
-                        .setTransactionStates(
-                                all.stream().map(DescribeTransactions::toWire).toList()));
+        return Futures.combine(described, all -> new DescribeTransactionsResponseData().setTransactionStates(all));
     }
 
-    private static TransactionState toWire(DescribedTransaction described) {
+    private static TransactionState toWire(DescribedTransaction described, Permissions permissions) {
         TransactionState state = new TransactionState()
                 .setTransactionalId(described.transactionalId())
                 .setErrorCode(described.error().code());
@@ -46,6 +56,9 @@ final class DescribeTransactions implements RequestHandler<DescribeTransactionsR
             return state;
         }
         for (TopicPartition each : transaction.partitions()) {
+            if (!permissions.allowsDescribing(each.topic())) {
+                continue;
+            }
             TopicData topic = state.topics().find(each.topic());
             if (topic == null) {
                 topic = new TopicData().setTopic(each.topic());

@@ -21,6 +21,8 @@ import java.util.concurrent.CompletionStage;
  * contains only the topics.
  *
  * <p>This class serves a single node. In a cluster, the controller responds ({@link ForwardedApi}).
+ *
+ * <p>Requires ALTER on the cluster.
  */
 final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
     private static final byte PREFERRED = 0;
@@ -35,6 +37,10 @@ final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             ElectLeadersRequestData request, RequestContext requestContext) {
+        ApiMessage unauthorized = ForwardedApi.authorize(request, requestContext);
+        if (unauthorized != null) {
+            return Futures.completed(unauthorized);
+        }
         ElectLeadersResponseData response = new ElectLeadersResponseData();
         boolean isKnown = request.electionType() == PREFERRED || request.electionType() == UNCLEAN;
         TopicPartitionsCollection named = request.topicPartitions();

@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.transaction.EndTransactionRequest;
 import io.splashdam.shaded.kafka.common.message.EndTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.EndTxnResponseData;
@@ -14,6 +15,8 @@ import java.util.concurrent.CompletionStage;
  * <p>Version 2 returns PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH. Version 3 is flexible. Version 4 adds
  * TRANSACTION_ABORTABLE. Version 5 increases the producer epoch with each transaction, and returns it with the producer
  * id (KIP-890).
+ *
+ * <p>Requires WRITE on the transactional id.
  */
 final class EndTxn implements RequestHandler<EndTxnRequestData> {
     private static final int FIRST_WITH_FENCED = 2;
@@ -27,6 +30,11 @@ final class EndTxn implements RequestHandler<EndTxnRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(EndTxnRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeTransaction(AclOperation.WRITE, request.transactionalId())) {
+            return Futures.completed(
+                    new EndTxnResponseData().setErrorCode(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()));
+        }
+
         boolean isVersion2 = requestContext.version() >= FIRST_OF_VERSION_2;
         EndTransactionRequest end = new EndTransactionRequest(
                 request.transactionalId(),

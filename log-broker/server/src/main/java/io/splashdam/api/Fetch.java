@@ -33,6 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * enough bytes are available, or (4) a partition has an error, a diverging log, a nearer replica, or a high
  * watermark that a follower waits for. Otherwise the request waits as a
  * {@link DelayedFetch}. The first non-empty partition returns at least one complete batch, regardless of its size.
+ *
+ * <p>Requires READ on each topic, or CLUSTER_ACTION with the id of a replica.
  */
 final class Fetch {
     private final ApiContext context;
@@ -53,21 +55,29 @@ final class Fetch {
             Connection connection,
             PendingResponse pendingResponse,
             DecodedRequest.Fetch decoded,
+            RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
-        FetchSessions.SessionLookup found =
-                sessions.find(decoded.request(), context.clock().millis());
+        FetchSessions.SessionLookup found = sessions.find(
+                decoded.request(),
+                context.clock().millis(),
+                requestContext.permissions().caller().principal());
         if (!found.error().isNone()) {
             timedRequest.error(found.error());
             timedRequest.ended();
             pendingResponse.send(FetchResponse.encode(
-                    decoded.header(), 0, found.error(), FetchSession.NO_SESSION, List.of(), List.of()));
+                    decoded.header(),
+                    requestContext.throttle().throttleMs(),
+                    found.error(),
+                    FetchSession.NO_SESSION,
+                    List.of(),
+                    List.of()));
             return;
         }
         FetchSession session = found.session();
         if (session != null && !found.isIncremental() && decoded.request().replicaId() >= 0) {
             followerSessions.put(connection, session.id());
         }
-        FetchRead read = new FetchRead(context, decoded, found, timedRequest);
+        FetchRead read = new FetchRead(context, decoded, found, requestContext, timedRequest);
         if (isClosing || read.tryRead()) {
             pendingResponse.send(read.toResponse());
             timedRequest.ended();

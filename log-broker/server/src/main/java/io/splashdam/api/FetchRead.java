@@ -32,6 +32,7 @@ final class FetchRead {
 
     private final ApiContext context;
     private final DecodedRequest.Fetch decoded;
+    private final RequestContext requestContext;
     private final RequestTimer.TimedRequest timedRequest;
     private final @Nullable FetchSession session;
     private final boolean isIncremental;
@@ -49,16 +50,19 @@ final class FetchRead {
 
     private final @Nullable ReplicaSelector selector;
     private boolean isFirstRead = true;
+    private long readBytes;
 
     FetchRead(
             ApiContext context,
             DecodedRequest.Fetch decoded,
             FetchSessions.SessionLookup found,
+            RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
         FetchRequest request = decoded.request();
         this.context = context;
         this.timedRequest = timedRequest;
         this.decoded = decoded;
+        this.requestContext = requestContext;
         this.session = found.session();
         this.isIncremental = found.isIncremental();
         this.wanted = session == null ? request.partitions() : session.wanted();
@@ -67,7 +71,9 @@ final class FetchRead {
                 : request.isolationLevel() == READ_COMMITTED
                         ? IsolationLevel.READ_COMMITTED
                         : IsolationLevel.READ_UNCOMMITTED;
-        this.maxBytes = Math.min(request.maxBytes(), context.config().fetch().maxBytes());
+        int allowedBytes = Math.min(
+                context.config().fetch().maxBytes(), requestContext.throttle().maxFetchBytes());
+        this.maxBytes = Math.min(request.maxBytes(), allowedBytes);
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.reads = new ArrayList<>(wanted.size());
         this.replicas = new Partition[wanted.size()];
@@ -135,11 +141,17 @@ final class FetchRead {
             throttle.reset();
         }
         int leftBytes = maxBytes;
+        var authorization = new FetchAuthorization(context, requestContext.permissions(), decoded.request());
         long bytes = 0;
         boolean isUrgent = false;
         boolean isAnyHere = false;
         for (int i = 0; i < replicas.length; i++) {
             FetchRequest.FetchPartition each = wanted.get(i);
+            ErrorCode refusal = authorization.check(each.topic());
+            if (!refusal.isNone()) {
+                reads.add(PartitionRead.unknown(each, refusal));
+                continue;
+            }
             Partition partition = find(each);
             replicas[i] = partition;
             int leaderId = partition == null && selector != null
@@ -165,6 +177,7 @@ final class FetchRead {
             isUrgent |= read.isUrgent() || hasAwaitedHighWatermark(partition, each);
         }
         isFirstRead = false;
+        readBytes = bytes;
         return maxWaitMs() <= 0 || !isAnyHere || bytes >= minBytes || isUrgent;
     }
 
@@ -220,17 +233,42 @@ final class FetchRead {
         if (reads.isEmpty()) {
             read();
         }
+        if (!requestContext.throttle().admitFetch(readBytes)) {
+            return withheld();
+        }
         List<FetchedPartition> responses = new ArrayList<>(reads.size());
         try {
             List<NodeEndpoint> endpoints = addTo(responses);
             int sessionId = session == null ? FetchSession.NO_SESSION : session.id();
-            return FetchResponse.encode(decoded.header(), 0, ErrorCode.NONE, sessionId, responses, endpoints);
+            return FetchResponse.encode(
+                    decoded.header(),
+                    requestContext.throttle().throttleMs(),
+                    ErrorCode.NONE,
+                    sessionId,
+                    responses,
+                    endpoints);
         } catch (RuntimeException | Error outOfMemory) {
             responses.forEach(FetchedPartition::release);
             throw outOfMemory;
         } finally {
             release();
         }
+    }
+
+    /** Returns a response without partitions, for a client that has exceeded its quota (KIP-219). It does not begin a session. */
+    private Payload withheld() {
+        release();
+        if (session != null && !isIncremental) {
+            context.fetchSessions().remove(session.id());
+        }
+        int sessionId = session != null && isIncremental ? session.id() : FetchSession.NO_SESSION;
+        return FetchResponse.encode(
+                decoded.header(),
+                requestContext.throttle().throttleMs(),
+                ErrorCode.NONE,
+                sessionId,
+                List.of(),
+                List.of());
     }
 
     /**

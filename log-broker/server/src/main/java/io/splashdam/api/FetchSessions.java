@@ -32,10 +32,12 @@ public final class FetchSessions {
 
     private static final class CachedSession {
         private final FetchSession session;
+        private final String owner;
         private long usedMs;
         private int countedPartitions;
 
-        CachedSession(FetchSession session) {
+        CachedSession(FetchSession session, String owner) {
+            this.owner = owner;
             this.session = session;
         }
     }
@@ -61,19 +63,25 @@ public final class FetchSessions {
     }
 
     /** Finds or creates the session of a request, and applies the request's changes to it. */
-    synchronized SessionLookup find(FetchRequest request, long nowMs) {
+    synchronized SessionLookup find(FetchRequest request, long nowMs, String principal) {
         int epoch = request.sessionEpoch();
         if (epoch != FetchSession.FIRST_EPOCH && epoch != FetchSession.FINAL_EPOCH) {
-            return continued(request, nowMs);
+            return continued(request, nowMs, principal);
         }
-        if (request.sessionId() != FetchSession.NO_SESSION) {
+        if (owned(request.sessionId(), principal) != null) {
             remove(request.sessionId());
         }
-        return epoch == FetchSession.FINAL_EPOCH ? SessionLookup.NO_SESSION : opened(request, nowMs);
+        return epoch == FetchSession.FINAL_EPOCH ? SessionLookup.NO_SESSION : opened(request, nowMs, principal);
     }
 
-    private SessionLookup continued(FetchRequest request, long nowMs) {
-        CachedSession cachedSession = byId.get(request.sessionId());
+    /** A user can neither continue nor end the session of another one. */
+    private @Nullable CachedSession owned(int id, String principal) {
+        CachedSession found = byId.get(id);
+        return found != null && found.owner.equals(principal) ? found : null;
+    }
+
+    private SessionLookup continued(FetchRequest request, long nowMs, String principal) {
+        CachedSession cachedSession = owned(request.sessionId(), principal);
         if (cachedSession == null) {
             return SessionLookup.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
         }
@@ -87,6 +95,10 @@ public final class FetchSessions {
         session.update(request, true);
         cachedSession.usedMs = nowMs;
         count(cachedSession);
+        if (partitions > MAX_PARTITIONS) {
+            remove(session.id());
+            return SessionLookup.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+        }
         if (session.size() == 0) {
             remove(session.id());
             return SessionLookup.NO_SESSION;
@@ -94,12 +106,12 @@ public final class FetchSessions {
         return new SessionLookup(ErrorCode.NONE, session, true);
     }
 
-    private SessionLookup opened(FetchRequest request, long nowMs) {
+    private SessionLookup opened(FetchRequest request, long nowMs, String principal) {
         if (!evictFor(request.partitions().size(), nowMs)) {
             return SessionLookup.NO_SESSION;
         }
         CachedSession cachedSession =
-                new CachedSession(new FetchSession(freeId(), request.version() >= FIRST_WITH_IDS));
+                new CachedSession(new FetchSession(freeId(), request.version() >= FIRST_WITH_IDS), principal);
         cachedSession.session.update(request, false);
         cachedSession.usedMs = nowMs;
         byId.put(cachedSession.session.id(), cachedSession);

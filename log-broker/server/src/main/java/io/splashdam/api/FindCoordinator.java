@@ -5,6 +5,8 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.controller.Topics;
 import io.splashdam.coordinator.ShardPartitioner;
@@ -12,6 +14,9 @@ import io.splashdam.shaded.kafka.common.message.FindCoordinatorRequestData;
 import io.splashdam.shaded.kafka.common.message.FindCoordinatorResponseData;
 import io.splashdam.shaded.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -26,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first request creates the topic that stores the coordinator's state. Share groups are not supported yet. They
  * return INVALID_REQUEST with a message, which clients report immediately instead of retrying.
+ *
+ * <p>Requires DESCRIBE on each group or transactional id.
  */
 final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData> {
     private static final int FIRST_WITH_BATCHES = 4;
@@ -47,29 +54,39 @@ final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData
             String message = "Splashdam does not support coordinators of key type " + keyType + ".";
             return Futures.completed(refused(request, isBatch, ErrorCode.INVALID_REQUEST, message));
         }
+        ResourceType type = keyType == GROUP ? ResourceType.GROUP : ResourceType.TRANSACTIONAL_ID;
+        ErrorCode refusal = keyType == GROUP
+                ? ErrorCode.GROUP_AUTHORIZATION_FAILED
+                : ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+        String reason = Refusals.message(AclOperation.DESCRIBE, keyType == GROUP ? "group" : "transactional id");
+        Set<String> allowed = new HashSet<>(isBatch ? request.coordinatorKeys() : List.of(request.key()));
+        allowed.removeIf(key -> !requestContext.permissions().authorize(AclOperation.DESCRIBE, type, key));
+        if (allowed.isEmpty()) {
+            return Futures.completed(refused(request, isBatch, refusal, reason));
+        }
         Topics topics = context.topics();
         CompletableFuture<Outcome> topic =
                 keyType == GROUP ? topics.findOrCreateOffsets() : topics.findOrCreateTransactions();
-        return topic.thenApply(
-                outcome -> outcome.isDone() ? found(request, isBatch) : unavailable(request, isBatch, outcome));
+        return topic.thenApply(outcome -> response(
+                request,
+                isBatch,
+                key -> allowed.contains(key) ? find(keyType, key, outcome) : failed(refusal, reason)));
     }
 
-    private FindCoordinatorResponseData found(FindCoordinatorRequestData request, boolean isBatch) {
-        return response(request, isBatch, key -> {
-            Node node = request.keyType() == GROUP
-                    ? leaderOf(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(key))
-                    : leaderOf(
-                            ClusterImage.TRANSACTIONS_TOPIC,
-                            context.transactions().partitionFor(key));
-            return node == null
-                    ? failed(
-                            ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                            "The coordinator's partition has no leader with the listener " + context.listener() + ".")
-                    : new Coordinator()
-                            .setNodeId(node.id())
-                            .setHost(node.host())
-                            .setPort(node.port());
-        });
+    private Coordinator find(byte keyType, String key, Outcome topic) {
+        if (!topic.isDone()) {
+            return failed(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE, "Cannot create the coordinator's topic: " + topic.message());
+        }
+        Node node = keyType == GROUP
+                ? leaderOf(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(key))
+                : leaderOf(
+                        ClusterImage.TRANSACTIONS_TOPIC, context.transactions().partitionFor(key));
+        return node == null
+                ? failed(
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        "The coordinator's partition has no leader with the listener " + context.listener() + ".")
+                : new Coordinator().setNodeId(node.id()).setHost(node.host()).setPort(node.port());
     }
 
     /** Returns the leader's address for the listener of the request, or null if there is none. */
@@ -84,15 +101,6 @@ final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData
         }
         BrokerImage leader = image.broker(image.partition(topic, partition).leader());
         return leader == null || leader.isFenced() ? null : leader.listeners().get(context.listener());
-    }
-
-    private static FindCoordinatorResponseData unavailable(
-            FindCoordinatorRequestData request, boolean isBatch, Outcome topic) {
-        return refused(
-                request,
-                isBatch,
-                ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                "Cannot create the coordinator's topic: " + topic.message());
     }
 
     private static FindCoordinatorResponseData refused(

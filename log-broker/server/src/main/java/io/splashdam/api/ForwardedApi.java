@@ -1,15 +1,20 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Caller;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.forward.ControllerClient;
+import io.splashdam.observe.EventLine;
 import io.splashdam.shaded.kafka.common.message.AddRaftVoterResponseData;
 import io.splashdam.shaded.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import io.splashdam.shaded.kafka.common.message.ApiMessageType;
+import io.splashdam.shaded.kafka.common.message.DescribeQuorumRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeQuorumResponseData;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData.PartitionResult;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
+import io.splashdam.shaded.kafka.common.message.ListPartitionReassignmentsRequestData;
 import io.splashdam.shaded.kafka.common.message.ListPartitionReassignmentsResponseData;
 import io.splashdam.shaded.kafka.common.message.RemoveRaftVoterResponseData;
 import io.splashdam.shaded.kafka.common.message.UnregisterBrokerResponseData;
@@ -20,7 +25,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The APIs that a broker in a cluster passes to the active controller unchanged (KIP-590): ElectLeaders (key 43),
@@ -28,22 +34,44 @@ import java.util.function.Function;
  * UnregisterBroker (64), AddRaftVoter (80), RemoveRaftVoter (81) and UnregisterController (94).
  *
  * <p>If no controller responds, the error is REQUEST_TIMED_OUT, as in Kafka. The change may still take effect.
+ *
+ * <p>DescribeQuorum and ListPartitionReassignments require DESCRIBE on the cluster, and the others ALTER.
  */
 final class ForwardedApi implements RequestHandler<ApiMessage> {
     static final List<Integer> KEYS = List.of(43, 45, 46, 55, 57, 64, 80, 81, 94);
 
-    private final ControllerClient controller;
+    private final BiFunction<ByteBuffer, @Nullable Caller, CompletableFuture<ByteBuffer>> forward;
 
-    ForwardedApi(Function<ByteBuffer, CompletableFuture<ByteBuffer>> forward) {
-        this.controller = new ControllerClient(forward);
+    ForwardedApi(BiFunction<ByteBuffer, @Nullable Caller, CompletableFuture<ByteBuffer>> forward) {
+        this.forward = forward;
     }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ApiMessage request, RequestContext requestContext) {
-        return controller
+        ApiMessage unauthorized = authorize(request, requestContext);
+        if (unauthorized != null) {
+            return Futures.completed(unauthorized);
+        }
+        Caller caller = requestContext.permissions().caller();
+        return new ControllerClient(bytes -> forward.apply(bytes, caller))
                 .send(request, requestContext.version(), requestContext.clientId())
                 .exceptionally(
                         failure -> failed(request, requestContext.version(), ControllerClient.outcomeOf(failure)));
+    }
+
+    /** Returns the refusal of one of these APIs, or null if it is allowed. A single node uses this too. */
+    static @Nullable ApiMessage authorize(ApiMessage request, RequestContext requestContext) {
+        boolean isRead = request instanceof DescribeQuorumRequestData
+                || request instanceof ListPartitionReassignmentsRequestData;
+        Outcome refusal =
+                Refusals.ofCluster(requestContext.permissions(), isRead ? AclOperation.DESCRIBE : AclOperation.ALTER);
+        if (refusal == null && !isRead) {
+            String name = request.getClass().getSimpleName().replace("RequestData", "");
+            requestContext
+                    .permissions()
+                    .audit(EventLine.of("admin.requested").with("request", name).with("content", request));
+        }
+        return refusal == null ? null : failed(request, requestContext.version(), refusal);
     }
 
     private static ApiMessage failed(ApiMessage request, short version, Outcome outcome) {

@@ -1,5 +1,7 @@
 package io.splashdam.api;
 
+import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.classic.HeartbeatRequest;
 import io.splashdam.shaded.kafka.common.message.HeartbeatRequestData;
 import io.splashdam.shaded.kafka.common.message.HeartbeatResponseData;
@@ -11,6 +13,8 @@ import java.util.concurrent.CompletionStage;
  * rebalances.
  *
  * <p>Version 1 adds the throttle time, and version 3 static members. Version 4 is flexible.
+ *
+ * <p>Requires READ on the group.
  */
 final class Heartbeat implements RequestHandler<HeartbeatRequestData> {
     private final ApiContext context;
@@ -21,6 +25,11 @@ final class Heartbeat implements RequestHandler<HeartbeatRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(HeartbeatRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeGroup(AclOperation.READ, request.groupId())) {
+            return Futures.completed(
+                    new HeartbeatResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
+        }
+
         return context.groups()
                 .heartbeat(new HeartbeatRequest(
                         request.groupId(), request.generationId(), request.memberId(), request.groupInstanceId()))

@@ -1,5 +1,6 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.config.ConfigChange;
 import io.splashdam.shaded.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -20,6 +21,8 @@ import java.util.concurrent.CompletionStage;
  * (KIP-339). The other configs stay unchanged.
  *
  * <p>Version 1 is flexible.
+ *
+ * <p>Requires ALTER_CONFIGS on each topic or group, and on the cluster for brokers.
  */
 final class IncrementalAlterConfigs implements RequestHandler<IncrementalAlterConfigsRequestData> {
     private final ConfigChanges changes;
@@ -39,7 +42,7 @@ final class IncrementalAlterConfigs implements RequestHandler<IncrementalAlterCo
                     > 1;
             CompletableFuture<ConfigChanges.Result> change = isTwice
                     ? refused("Resource '" + resource.resourceName() + "' is listed more than once.")
-                    : alter(resource, request.validateOnly());
+                    : alter(resource, request.validateOnly(), requestContext.permissions());
             parts.add(change.thenApply(result -> new AlterConfigsResourceResponse()
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName())
@@ -49,7 +52,8 @@ final class IncrementalAlterConfigs implements RequestHandler<IncrementalAlterCo
         return Futures.combine(parts, responses -> new IncrementalAlterConfigsResponseData().setResponses(responses));
     }
 
-    private CompletableFuture<ConfigChanges.Result> alter(AlterConfigsResource resource, boolean validateOnly) {
+    private CompletableFuture<ConfigChanges.Result> alter(
+            AlterConfigsResource resource, boolean validateOnly, Permissions permissions) {
         Set<String> named = new HashSet<>();
         List<ConfigChange> wanted = new ArrayList<>();
         for (AlterableConfig config : resource.configs()) {
@@ -65,7 +69,7 @@ final class IncrementalAlterConfigs implements RequestHandler<IncrementalAlterCo
             }
             wanted.add(new ConfigChange(op, config.name(), config.value()));
         }
-        return changes.alter(resource.resourceType(), resource.resourceName(), wanted, validateOnly);
+        return changes.alter(resource.resourceType(), resource.resourceName(), wanted, validateOnly, permissions);
     }
 
     private static CompletableFuture<ConfigChanges.Result> refused(String problem) {

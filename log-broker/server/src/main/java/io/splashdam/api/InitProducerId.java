@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.transaction.InitProducerRequest;
 import io.splashdam.shaded.kafka.common.message.InitProducerIdRequestData;
 import io.splashdam.shaded.kafka.common.message.InitProducerIdResponseData;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * transactional id, it nevertheless gets a new id. Version 4 returns PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH.
  * Version 5 adds TRANSACTION_ABORTABLE. Version 6, two-phase commit (KIP-939), is not supported, because it is not
  * stable yet.
+ *
+ * <p>Requires WRITE on the transactional id. Without one, it requires WRITE on any topic or IDEMPOTENT_WRITE on the
+ * cluster.
  */
 final class InitProducerId implements RequestHandler<InitProducerIdRequestData> {
     private static final short FIRST_EPOCH = 0;
@@ -36,6 +40,13 @@ final class InitProducerId implements RequestHandler<InitProducerIdRequestData> 
     public CompletionStage<? extends ApiMessage> handle(
             InitProducerIdRequestData request, RequestContext requestContext) {
         String transactionalId = request.transactionalId();
+        if (transactionalId == null && !requestContext.permissions().authorizeIdempotence()) {
+            return Futures.completed(refused(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
+        }
+        if (transactionalId != null
+                && !requestContext.permissions().authorizeTransaction(AclOperation.WRITE, transactionalId)) {
+            return Futures.completed(refused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
+        }
         if ((request.producerId() == NO_PRODUCER_ID) != (request.producerEpoch() == NO_EPOCH)) {
             // The request has a producer id without an epoch, or an epoch without an id.
             return Futures.completed(refused(ErrorCode.INVALID_REQUEST));

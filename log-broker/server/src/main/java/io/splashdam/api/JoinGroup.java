@@ -1,5 +1,7 @@
 package io.splashdam.api;
 
+import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.classic.JoinRequest;
 import io.splashdam.coordinator.group.classic.JoinResponse;
 import io.splashdam.coordinator.group.classic.JoinResponse.JoinedMember;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * member first receives its id, then joins with it (KIP-394). Version 5 adds static members (KIP-345). Version 6 is
  * flexible. Version 7 returns the protocol type (KIP-559). Version 8 adds the reason (KIP-800). From version 9, the
  * response can tell the leader to skip the assignment (KIP-814).
+ *
+ * <p>Requires READ on the group.
  */
 final class JoinGroup implements RequestHandler<JoinGroupRequestData> {
     private static final int FIRST_WITH_REBALANCE_TIMEOUT = 1;
@@ -37,6 +41,12 @@ final class JoinGroup implements RequestHandler<JoinGroupRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(JoinGroupRequestData request, RequestContext requestContext) {
         short version = requestContext.version();
+        if (!requestContext.permissions().authorizeGroup(AclOperation.READ, request.groupId())) {
+            return Futures.completed(new JoinGroupResponseData()
+                    .setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code())
+                    .setProtocolName(version < FIRST_WITH_NULL_PROTOCOL ? "" : null));
+        }
+
         return context.groups()
                 .joinGroup(toCore(request, requestContext))
                 .thenApply(response -> toWire(response, version));

@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.classic.LeaveRequest;
 import io.splashdam.coordinator.group.classic.LeaveRequest.LeavingMember;
 import io.splashdam.coordinator.group.classic.LeaveResponse;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 1 adds the throttle time. From version 3, a request removes several members by member id or instance id
  * (KIP-345); before, it removes one. Version 4 is flexible. Version 5 adds the reason (KIP-800).
+ *
+ * <p>Requires READ on the group.
  */
 final class LeaveGroup implements RequestHandler<LeaveGroupRequestData> {
     private static final int FIRST_WITH_BATCHES = 3;
@@ -33,6 +36,11 @@ final class LeaveGroup implements RequestHandler<LeaveGroupRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(LeaveGroupRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeGroup(AclOperation.READ, request.groupId())) {
+            return Futures.completed(
+                    new LeaveGroupResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
+        }
+
         boolean isBatch = requestContext.version() >= FIRST_WITH_BATCHES;
         List<LeavingMember> members =
                 isBatch ? members(request) : List.of(new LeavingMember(request.memberId(), null, ""));

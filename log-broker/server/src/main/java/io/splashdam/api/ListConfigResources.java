@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.shaded.kafka.common.message.ListConfigResourcesRequestData;
 import io.splashdam.shaded.kafka.common.message.ListConfigResourcesResponseData;
 import io.splashdam.shaded.kafka.common.message.ListConfigResourcesResponseData.ConfigResource;
@@ -16,6 +17,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Version 0 is called ListClientMetricsResources and returns only subscriptions to client metrics (KIP-714), which
  * are not supported. Version 1 returns resources of all types, or of the requested ones (KIP-1142).
+ *
+ * <p>Requires DESCRIBE_CONFIGS on the cluster.
  */
 final class ListConfigResources implements RequestHandler<ListConfigResourcesRequestData> {
     private static final Set<Byte> LISTED = Set.of(
@@ -34,6 +37,11 @@ final class ListConfigResources implements RequestHandler<ListConfigResourcesReq
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             ListConfigResourcesRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeCluster(AclOperation.DESCRIBE_CONFIGS)) {
+            return Futures.completed(
+                    new ListConfigResourcesResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
+        }
+
         ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();
         if (requestContext.version() == 0) {
             return Futures.completed(response);

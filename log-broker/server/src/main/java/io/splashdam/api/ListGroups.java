@@ -1,5 +1,8 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.coordinator.group.ListGroupsResponse;
 import io.splashdam.shaded.kafka.common.message.ListGroupsRequestData;
 import io.splashdam.shaded.kafka.common.message.ListGroupsResponseData;
@@ -13,6 +16,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Version 1 adds the throttle time. Version 3 is flexible. Version 4 returns states and can filter by them
  * (KIP-518). Version 5 does the same for group types (KIP-848).
+ *
+ * <p>Without DESCRIBE on the cluster, it only returns the groups on which the client has DESCRIBE.
  */
 final class ListGroups implements RequestHandler<ListGroupsRequestData> {
     private final ApiContext context;
@@ -25,10 +30,10 @@ final class ListGroups implements RequestHandler<ListGroupsRequestData> {
     public CompletionStage<? extends ApiMessage> handle(ListGroupsRequestData request, RequestContext requestContext) {
         return context.groups()
                 .listGroups(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()))
-                .thenApply(ListGroups::toWire);
+                .thenApply(response -> toWire(response, requestContext.permissions()));
     }
 
-    private static ListGroupsResponseData toWire(ListGroupsResponse response) {
+    private static ListGroupsResponseData toWire(ListGroupsResponse response, Permissions permissions) {
         ListGroupsResponseData data =
                 new ListGroupsResponseData().setErrorCode(response.error().code());
         response.groups()
@@ -38,6 +43,10 @@ final class ListGroups implements RequestHandler<ListGroupsRequestData> {
                                 .setProtocolType(group.protocolType())
                                 .setGroupState(group.state())
                                 .setGroupType(group.type())));
+        if (!permissions.allowsCluster(AclOperation.DESCRIBE)) {
+            data.groups()
+                    .removeIf(group -> !permissions.allows(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()));
+        }
         return data;
     }
 }

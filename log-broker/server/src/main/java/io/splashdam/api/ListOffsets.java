@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.log.segment.TimestampedOffset;
 import io.splashdam.partition.IsolationLevel;
 import io.splashdam.partition.Partition;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * because there is no tiered storage. The timeout of version 10 is ignored for the same reason.
  *
  * <p>With the replica id -2, followers answer too, and the latest offset is the log end offset.
+ *
+ * <p>Requires DESCRIBE on each topic.
  */
 final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
     private static final long LATEST = -1;
@@ -58,14 +61,19 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
         Map<String, ListOffsetsTopicResponse> topics = new LinkedHashMap<>();
         Map<TopicPartition, Long> counts = counts(request);
         for (ListOffsetsTopic topic : request.topics()) {
+            boolean isAllowed = requestContext.permissions().authorizeTopic(AclOperation.DESCRIBE, topic.name());
             for (ListOffsetsPartition wanted : topic.partitions()) {
                 Long count = counts.remove(new TopicPartition(topic.name(), wanted.partitionIndex()));
                 if (count != null) {
                     topics.computeIfAbsent(topic.name(), name -> new ListOffsetsTopicResponse().setName(name))
                             .partitions()
                             .add(
-                                    count > 1
-                                            ? refused(wanted, ErrorCode.INVALID_REQUEST)
+                                    count > 1 || !isAllowed
+                                            ? refused(
+                                                    wanted,
+                                                    !isAllowed
+                                                            ? ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                                                            : ErrorCode.INVALID_REQUEST)
                                             : lookUp(
                                                     topic.name(),
                                                     wanted,

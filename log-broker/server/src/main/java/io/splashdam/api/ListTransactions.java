@@ -3,6 +3,8 @@ package io.splashdam.api;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.coordinator.transaction.DescribedTransaction;
 import io.splashdam.coordinator.transaction.ListedTransactions;
 import io.splashdam.coordinator.transaction.Transaction;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 1 can filter by the time that a transaction has been open (KIP-994). Version 2 can filter by a regular
  * expression in RE2 syntax, which must match the whole transactional id (KIP-1152).
+ *
+ * <p>It only returns the transactional ids on which the client has DESCRIBE.
  */
 final class ListTransactions implements RequestHandler<ListTransactionsRequestData> {
     private final ApiContext context;
@@ -41,7 +45,14 @@ final class ListTransactions implements RequestHandler<ListTransactionsRequestDa
                     new ListTransactionsResponseData().setErrorCode(ErrorCode.INVALID_REGULAR_EXPRESSION.code()));
         }
         long nowMs = context.clock().millis();
-        return context.transactions().list().thenApply(listed -> toWire(request, listed, pattern, nowMs));
+        return context.transactions().list().thenApply(listed -> {
+            var response = toWire(request, listed, pattern, nowMs);
+            response.transactionStates()
+                    .removeIf(each -> !requestContext
+                            .permissions()
+                            .allows(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, each.transactionalId()));
+            return response;
+        });
     }
 
     private static ListTransactionsResponseData toWire(

@@ -1,9 +1,11 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.TopicNames;
 import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.controller.Topics;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a topic is created automatically ({@code auto.create.topics.enable}), the response is sent after its creation
  * and describes the topic. Kafka returns LEADER_NOT_AVAILABLE instead, and the client has to retry.
+ *
+ * <p>Requires DESCRIBE on each topic; a request for all topics returns only these. Creating a topic also requires CREATE on
+ * it or on the cluster.
  */
 final class Metadata implements RequestHandler<MetadataRequestData> {
     private static final int FIRST_WITH_NULL_FOR_ALL = 1;
@@ -50,9 +55,12 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(MetadataRequestData request, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+
         List<MetadataRequestTopic> wanted = request.topics();
         if (wanted == null || wanted.isEmpty() && requestContext.version() < FIRST_WITH_NULL_FOR_ALL) {
-            return Futures.completed(withOperations(allTopics(requestContext.version()), request));
+            return Futures.completed(
+                    withOperations(allTopics(requestContext.version(), permissions), request, permissions));
         }
         if (requestContext.version() < FIRST_WITH_IDS
                 && wanted.stream().anyMatch(topic -> isById(topic) || topic.name() == null)) {
@@ -62,29 +70,30 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
         List<WantedTopic> topics = List.copyOf(distinct(wanted));
         List<CompletionStage<ErrorCode>> parts = new ArrayList<>(topics.size());
         for (WantedTopic topic : topics) {
-            parts.add(prepare(topic.name(), mayCreate));
+            parts.add(prepare(topic.name(), mayCreate, requestContext));
         }
         return Futures.combine(parts, errorsIfMissing -> {
             // Brokers and topics come from one image, so that each leader is among the brokers.
             ListenerView view = ListenerView.of(context);
             MetadataResponseData response = cluster(view);
             for (int i = 0; i < topics.size(); i++) {
-                response.topics().add(describe(view, topics.get(i), errorsIfMissing.get(i), requestContext.version()));
+                response.topics().add(describe(view, topics.get(i), errorsIfMissing.get(i), requestContext));
             }
-            return withOperations(response, request);
+            return withOperations(response, request, permissions);
         });
     }
 
-    private static MetadataResponseData withOperations(MetadataResponseData response, MetadataRequestData request) {
+    private static MetadataResponseData withOperations(
+            MetadataResponseData response, MetadataRequestData request, Permissions permissions) {
         if (request.includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
+            response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(permissions));
         }
         if (request.includeTopicAuthorizedOperations()) {
             for (MetadataResponseTopic topic : response.topics()) {
                 // Kafka also describes the operations on a topic whose name is invalid.
                 if (topic.errorCode() == ErrorCode.NONE.code()
                         || topic.errorCode() == ErrorCode.INVALID_TOPIC_EXCEPTION.code()) {
-                    topic.setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+                    topic.setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(permissions, topic.name()));
                 }
             }
         }
@@ -117,11 +126,13 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
         return distinct;
     }
 
-    private MetadataResponseData allTopics(short version) {
+    private MetadataResponseData allTopics(short version, Permissions permissions) {
         ListenerView view = ListenerView.of(context);
         MetadataResponseData response = cluster(view);
         for (TopicImage topic : view.image().topics()) {
-            response.topics().add(TopicMetadata.of(view, topic, version));
+            if (permissions.allowsDescribing(topic.name())) {
+                response.topics().add(TopicMetadata.of(view, topic, version));
+            }
         }
         return response;
     }
@@ -143,28 +154,38 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
     }
 
     /** Creates the topic if that is necessary and allowed. Returns the error to report if it does not exist afterwards. */
-    private CompletionStage<ErrorCode> prepare(@Nullable String name, boolean mayCreate) {
+    private CompletionStage<ErrorCode> prepare(
+            @Nullable String name, boolean mayCreate, RequestContext requestContext) {
         if (name == null) {
             return Futures.completed(ErrorCode.UNKNOWN_TOPIC_ID);
+        }
+        Permissions permissions = requestContext.permissions();
+        boolean isToCreate = mayCreate && context.topic(name) == null;
+        if (!permissions.authorizeTopic(AclOperation.DESCRIBE, name)
+                || (isToCreate && !permissions.authorizeClusterOrTopic(AclOperation.CREATE, name))) {
+            return Futures.completed(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         }
         if (TopicNames.check(name) != null) {
             return Futures.completed(ErrorCode.INVALID_TOPIC_EXCEPTION);
         }
         boolean isReserved = name.equals(ClusterImage.METADATA_TOPIC);
-        return mayCreate && !isReserved && context.topic(name) == null
-                ? create(name)
+        return isToCreate && !isReserved
+                ? create(name, requestContext)
                 : Futures.completed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    private CompletionStage<ErrorCode> create(String name) {
+    private CompletionStage<ErrorCode> create(String name, RequestContext requestContext) {
         Topics topics = context.topics();
         CompletableFuture<Outcome> creation = switch (name) {
             case ClusterImage.OFFSETS_TOPIC -> topics.findOrCreateOffsets();
             case ClusterImage.TRANSACTIONS_TOPIC -> topics.findOrCreateTransactions();
-            default -> topics.findOrCreate(name);
+            default -> createForClient(name, requestContext);
         };
         if (!context.image().get().isCluster()) {
-            return creation.thenApply(outcome -> outcome.isDone() ? ErrorCode.LEADER_NOT_AVAILABLE : outcome.error());
+            return creation.thenApply(
+                    outcome -> outcome.isDone() || outcome.error() == ErrorCode.THROTTLING_QUOTA_EXCEEDED
+                            ? ErrorCode.LEADER_NOT_AVAILABLE
+                            : outcome.error());
         }
         // Other errors, such as too few brokers, can be temporary, so the client must retry.
         return creation.thenApply(Outcome::error)
@@ -172,14 +193,31 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
                 .completeOnTimeout(ErrorCode.LEADER_NOT_AVAILABLE, MAX_CREATION_WAIT_MS, TimeUnit.MILLISECONDS);
     }
 
+    private CompletableFuture<Outcome> createForClient(String name, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+        return requestContext
+                .throttle()
+                .mutate(
+                        context.config().numPartitions(),
+                        true,
+                        () -> context.topicsFor(permissions).findOrCreate(name))
+                .thenApply(outcome ->
+                        AuditEvents.record(permissions, AuditEvents.ofRequest("Metadata", name), false, outcome));
+    }
+
     private static MetadataResponseTopic describe(
-            ListenerView view, WantedTopic wanted, ErrorCode errorIfMissing, short version) {
+            ListenerView view, WantedTopic wanted, ErrorCode errorIfMissing, RequestContext requestContext) {
         String name = wanted.name();
         TopicImage topic =
                 name == null ? view.image().topic(wanted.id()) : view.image().topic(name);
+        if (errorIfMissing == ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                || (topic != null
+                        && !requestContext.permissions().authorizeTopic(AclOperation.DESCRIBE, topic.name()))) {
+            return unknown(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED).setTopicId(TopicIds.toWire(wanted.id()));
+        }
         return topic == null
                 ? unknown(name, errorIfMissing).setTopicId(TopicIds.toWire(wanted.id()))
-                : TopicMetadata.of(view, topic, version);
+                : TopicMetadata.of(view, topic, requestContext.version());
     }
 
     private static MetadataResponseTopic unknown(@Nullable String name, ErrorCode error) {

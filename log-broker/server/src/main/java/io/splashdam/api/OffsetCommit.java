@@ -1,7 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.offset.CommitRequest;
 import io.splashdam.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.shaded.kafka.common.message.OffsetCommitRequestData;
@@ -14,7 +16,6 @@ import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * OffsetCommit (key 8), versions 2 to 10: commits offsets of a group.
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Versions 2 to 4 have a retention time. Version 3 adds the throttle time, version 6 leader epochs, and version 7
  * static members. Version 8 is flexible. Version 9 adds member epochs of the consumer protocol. Version 10 uses topic
  * ids instead of names.
+ *
+ * <p>Requires READ on the group and on each topic.
  */
 final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
     private static final int FIRST_WITH_MEMBER_EPOCHS = 9;
@@ -36,12 +39,19 @@ final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             OffsetCommitRequestData request, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+        ErrorCode ofRequest = permissions.authorizeGroup(AclOperation.READ, request.groupId())
+                ? ErrorCode.NONE
+                : ErrorCode.GROUP_AUTHORIZATION_FAILED;
         boolean byId = requestContext.version() >= FIRST_WITH_IDS;
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         List<PartitionCommit> commits = new ArrayList<>();
         List<OffsetCommitResponsePartition> committed = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
             TopicImage found = byId ? context.topic(TopicIds.fromWire(topic.topicId())) : context.topic(topic.name());
+            ErrorCode refusal = ofRequest.isNone()
+                    ? Refusals.ofTopic(permissions, AclOperation.READ, byId ? null : topic.name(), found)
+                    : ofRequest;
             OffsetCommitResponseTopic topicResponse =
                     new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             response.topics().add(topicResponse);
@@ -49,8 +59,10 @@ final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
                 OffsetCommitResponsePartition partitionResponse =
                         new OffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
                 topicResponse.partitions().add(partitionResponse);
-                if (found == null || !isPartitionOf(found, partition.partitionIndex())) {
-                    partitionResponse.setErrorCode(unknown(found, byId).code());
+                if (!refusal.isNone()) {
+                    partitionResponse.setErrorCode(refusal.code());
+                } else if (found == null || !isPartitionOf(found, partition.partitionIndex())) {
+                    partitionResponse.setErrorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
                 } else {
                     commits.add(toCore(found, partition));
                     committed.add(partitionResponse);
@@ -72,10 +84,6 @@ final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
 
     private static boolean isPartitionOf(TopicImage topic, int partition) {
         return partition >= 0 && partition < topic.partitions();
-    }
-
-    private static ErrorCode unknown(@Nullable TopicImage topic, boolean byId) {
-        return topic == null && byId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static PartitionCommit toCore(TopicImage topic, OffsetCommitRequestPartition partition) {

@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.shaded.kafka.common.message.OffsetDeleteRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
@@ -17,6 +18,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * OffsetDelete (key 47), version 0: deletes committed offsets of a group (KIP-496). For topics that members of the
  * group are subscribed to, returns GROUP_SUBSCRIBED_TO_TOPIC instead.
+ *
+ * <p>Requires DELETE on the group and READ on each topic.
  */
 final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
     private final ApiContext context;
@@ -28,11 +31,17 @@ final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             OffsetDeleteRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeGroup(AclOperation.DELETE, request.groupId())) {
+            return Futures.completed(
+                    new OffsetDeleteResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
+        }
+
         OffsetDeleteResponseData response = new OffsetDeleteResponseData();
         List<OffsetKey> keys = new ArrayList<>();
         List<OffsetDeleteResponsePartition> requested = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : request.topics()) {
             TopicImage found = context.topic(topic.name());
+            boolean isAllowed = requestContext.permissions().authorizeTopic(AclOperation.READ, topic.name());
             OffsetDeleteResponseTopic topicResponse = new OffsetDeleteResponseTopic().setName(topic.name());
             response.topics().add(topicResponse);
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
@@ -40,7 +49,9 @@ final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
                 OffsetDeleteResponsePartition partitionResponse =
                         new OffsetDeleteResponsePartition().setPartitionIndex(number);
                 topicResponse.partitions().add(partitionResponse);
-                if (found == null || number < 0 || number >= found.partitions()) {
+                if (!isAllowed) {
+                    partitionResponse.setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
+                } else if (found == null || number < 0 || number >= found.partitions()) {
                     partitionResponse.setErrorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
                 } else {
                     keys.add(new OffsetKey(topic.name(), found.id(), number));
@@ -56,6 +67,7 @@ final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
                 return new OffsetDeleteResponseData()
                         .setErrorCode(result.error().code());
             }
+            requestContext.permissions().audit(AuditEvents.ofRequest("OffsetDelete", request.groupId()));
             for (int i = 0; i < requested.size(); i++) {
                 requested.get(i).setErrorCode(result.partitions().get(i).code());
             }

@@ -1,7 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * throttle time, and version 5 leader epochs. Version 6 is flexible. Version 7 can require stable offsets (KIP-447).
  * Version 8 supports several groups in one request (KIP-709). Version 9 adds member epochs of the consumer protocol.
  * Version 10 uses topic ids instead of names.
+ *
+ * <p>Requires DESCRIBE on the group and on each topic. A request for all topics returns only the allowed ones.
  */
 final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
     private static final int FIRST_WITH_ERROR = 2;
@@ -47,13 +51,36 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(OffsetFetchRequestData request, RequestContext requestContext) {
         return requestContext.version() >= FIRST_WITH_GROUPS
-                ? several(request, requestContext.version() >= FIRST_WITH_IDS)
-                : single(request, requestContext.version());
+                ? several(request, requestContext.permissions(), requestContext.version() >= FIRST_WITH_IDS)
+                : single(request, requestContext.permissions(), requestContext.version());
+    }
+
+    private CompletionStage<FetchOffsetsResponse> fetch(Permissions permissions, FetchOffsetsRequest request) {
+        if (!permissions.authorizeGroup(AclOperation.DESCRIBE, request.groupId())) {
+            return Futures.completed(new FetchOffsetsResponse(ErrorCode.GROUP_AUTHORIZATION_FAILED, List.of()));
+        }
+        return context.groups().fetchOffsets(request).thenApply(result -> {
+            List<FetchedOffset> visible = new ArrayList<>();
+            for (FetchedOffset offset : result.offsets()) {
+                boolean isNamed = request.partitions() != null;
+                if (isNamed
+                        ? permissions.authorizeTopic(AclOperation.DESCRIBE, offset.topic())
+                        : permissions.allowsDescribing(offset.topic())) {
+                    visible.add(offset);
+                } else if (isNamed) {
+                    visible.add(unfetched(
+                            new OffsetKey(offset.topic(), null, offset.partition()),
+                            ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+                }
+            }
+            return new FetchOffsetsResponse(result.error(), visible);
+        });
     }
 
     // ---- Versions 1 to 7: one group
 
-    private CompletionStage<OffsetFetchResponseData> single(OffsetFetchRequestData request, short version) {
+    private CompletionStage<OffsetFetchResponseData> single(
+            OffsetFetchRequestData request, Permissions permissions, short version) {
         List<OffsetFetchRequestTopic> topics = request.topics();
         List<OffsetKey> keys = topics == null ? null : new ArrayList<>();
         if (topics != null && keys != null) {
@@ -61,8 +88,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
                 addKeys(keys, topic.name(), idOf(topic.name()), topic.partitionIndexes());
             }
         }
-        return context.groups()
-                .fetchOffsets(new FetchOffsetsRequest(request.groupId(), null, -1, keys, request.requireStable()))
+        return fetch(permissions, new FetchOffsetsRequest(request.groupId(), null, -1, keys, request.requireStable()))
                 .thenApply(result -> toSingle(result, keys, version));
     }
 
@@ -123,22 +149,24 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
 
     // ---- From version 8: several groups
 
-    private CompletionStage<OffsetFetchResponseData> several(OffsetFetchRequestData request, boolean byId) {
+    private CompletionStage<OffsetFetchResponseData> several(
+            OffsetFetchRequestData request, Permissions permissions, boolean byId) {
         List<CompletionStage<OffsetFetchResponseGroup>> parts =
                 new ArrayList<>(request.groups().size());
         for (OffsetFetchRequestGroup group : request.groups()) {
-            parts.add(group(group, request.requireStable(), byId));
+            parts.add(group(group, permissions, request.requireStable(), byId));
         }
         return Futures.combine(parts, groups -> new OffsetFetchResponseData().setGroups(groups));
     }
 
     private CompletionStage<OffsetFetchResponseGroup> group(
-            OffsetFetchRequestGroup group, boolean requireStable, boolean byId) {
+            OffsetFetchRequestGroup group, Permissions permissions, boolean requireStable, boolean byId) {
         List<OffsetFetchResponseTopics> unknown = new ArrayList<>();
         List<OffsetKey> keys = keysOf(group, byId, unknown);
-        return context.groups()
-                .fetchOffsets(new FetchOffsetsRequest(
-                        group.groupId(), group.memberId(), group.memberEpoch(), keys, requireStable))
+        return fetch(
+                        permissions,
+                        new FetchOffsetsRequest(
+                                group.groupId(), group.memberId(), group.memberEpoch(), keys, requireStable))
                 .thenApply(result -> toGroup(group.groupId(), result, unknown));
     }
 

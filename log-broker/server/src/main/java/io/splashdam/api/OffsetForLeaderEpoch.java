@@ -1,6 +1,8 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.log.EpochEnd;
 import io.splashdam.partition.Partition;
 import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
@@ -16,6 +18,8 @@ import java.util.concurrent.CompletionStage;
  * OffsetForLeaderEpoch (key 23), versions 2 to 4: returns the end offset of a leader epoch (KIP-101, KIP-320).
  *
  * <p>Version 2 checks the client's current leader epoch. Version 3 adds the replica id. Version 4 is flexible.
+ *
+ * <p>Requires DESCRIBE on each topic, or CLUSTER_ACTION.
  */
 final class OffsetForLeaderEpoch implements RequestHandler<OffsetForLeaderEpochRequestData> {
     private final ApiContext context;
@@ -27,11 +31,21 @@ final class OffsetForLeaderEpoch implements RequestHandler<OffsetForLeaderEpochR
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             OffsetForLeaderEpochRequestData request, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
+            boolean isAllowed = permissions.allowsCluster(AclOperation.CLUSTER_ACTION)
+                    || permissions.authorizeTopic(AclOperation.DESCRIBE, topic.topic());
             for (OffsetForLeaderPartition wanted : topic.partitions()) {
-                result.partitions().add(endOf(topic.topic(), wanted));
+                result.partitions()
+                        .add(
+                                isAllowed
+                                        ? endOf(topic.topic(), wanted)
+                                        : new EpochEndOffset()
+                                                .setPartition(wanted.partition())
+                                                .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
             }
             response.topics().add(result);
         }

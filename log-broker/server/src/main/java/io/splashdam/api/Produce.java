@@ -1,8 +1,10 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.net.Connection;
 import io.splashdam.net.Frame;
 import io.splashdam.net.PendingResponse;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The timeout limits the wait for the in-sync replicas.
  *
  * <p>This class validates requests. {@link ProduceInFlight} then passes them to the ring.
+ *
+ * <p>Requires WRITE on each topic, and on the transactional id if there is one.
  */
 final class Produce {
     private static final int FIRST_WITH_ZSTD = 7;
@@ -65,12 +69,14 @@ final class Produce {
             PendingResponse pendingResponse,
             Frame frame,
             DecodedRequest.Produce decoded,
+            RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
         ProduceResponse response = new ProduceResponse(decoded.request());
+        int throttleMs = requestContext.throttle().throttleMs();
         @Nullable PartitionBatches[] rows;
         @Nullable ProducedTransaction transaction;
         try {
-            rows = check(decoded.request(), response);
+            rows = check(decoded.request(), response, requestContext.permissions());
             transaction = transactionOf(decoded.request(), rows, response);
         } catch (RuntimeException unexpected) {
             frame.release();
@@ -86,7 +92,7 @@ final class Produce {
                         transaction,
                         context.ring(),
                         timedRequest)
-                .start();
+                .start(throttleMs);
     }
 
     private @Nullable ProducedTransaction transactionOf(
@@ -113,19 +119,33 @@ final class Produce {
      * Validates all partitions of a request. Returns the batches to append, with null for each partition that was
      * rejected. The errors are in {@code response}.
      */
-    private @Nullable PartitionBatches[] check(ProduceRequest request, ProduceResponse response) {
+    private @Nullable PartitionBatches[] check(
+            ProduceRequest request, ProduceResponse response, Permissions permissions) {
         @Nullable
         PartitionBatches[] rows = new PartitionBatches[request.partitions().size()];
         long nowMs = context.clock().millis();
+        String id = request.transactionalId();
+        boolean isAllowed = id == null || permissions.authorizeTransaction(AclOperation.WRITE, id);
         for (int row = 0; row < rows.length; row++) {
-            rows[row] = check(request, row, response, nowMs);
+            if (isAllowed) {
+                rows[row] = check(request, row, response, permissions, nowMs);
+            } else {
+                response.fail(row, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
+            }
         }
         return rows;
     }
 
-    private @Nullable PartitionBatches check(ProduceRequest request, int row, ProduceResponse response, long nowMs) {
+    private @Nullable PartitionBatches check(
+            ProduceRequest request, int row, ProduceResponse response, Permissions permissions, long nowMs) {
         ProduceRequest.ProducePartition wanted = request.partitions().get(row);
         TopicImage topic = context.topic(wanted.topic());
+        ErrorCode refusal =
+                Refusals.ofTopic(permissions, AclOperation.WRITE, wanted.topic().name(), topic);
+        if (!refusal.isNone()) {
+            response.fail(row, refusal, null);
+            return null;
+        }
         Partition partition = topic == null ? null : context.partitions().leader(topic.id(), wanted.partition());
         if (topic == null || partition == null) {
             refuseMissing(wanted, row, response);

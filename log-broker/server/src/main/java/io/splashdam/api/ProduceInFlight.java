@@ -61,6 +61,7 @@ final class ProduceInFlight {
 
     private final @Nullable ProducedTransaction transaction;
     private @Nullable Verification verification;
+    private int throttleMs;
     private int nextRow;
     private boolean isPausing;
 
@@ -93,7 +94,9 @@ final class ProduceInFlight {
         this.unwritten = new AtomicInteger(rows.length + 1);
     }
 
-    void start() {
+    /** Begins to append. The response will report this throttle time. */
+    void start(int reportedThrottleMs) {
+        throttleMs = reportedThrottleMs;
         if (transaction == null || transaction.isOpenEverywhere(rows)) {
             submit();
         } else {
@@ -187,7 +190,7 @@ final class ProduceInFlight {
     private void finish() {
         try {
             if (decoded.request().acks() != ACKS_NONE) {
-                pendingResponse.send(response.encode(decoded.header(), 0));
+                pendingResponse.send(response.encode(decoded.header(), throttleMs));
             } else {
                 completeWithoutResponse();
             }

@@ -29,7 +29,8 @@ final class RejectedTopicLog {
     }
 
     void onRefused(String topic, Outcome outcome, RequestContext requestContext) {
-        boolean isUsual = outcome.error() == ErrorCode.TOPIC_ALREADY_EXISTS
+        boolean isUsual = outcome.error() == ErrorCode.THROTTLING_QUOTA_EXCEEDED
+                || outcome.error() == ErrorCode.TOPIC_ALREADY_EXISTS
                 || outcome.error() == ErrorCode.INVALID_TOPIC_EXCEPTION;
         if (isUsual) {
             return;

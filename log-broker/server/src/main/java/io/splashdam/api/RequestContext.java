@@ -1,5 +1,7 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
+
 /**
  * The client that sent a request, and the request's version.
  *
@@ -7,4 +9,4 @@ package io.splashdam.api;
  * @param clientId the client's {@code client.id}; may be empty
  * @param host the client's address in Java's format, such as {@code /127.0.0.1}
  */
-record RequestContext(short version, String clientId, String host) {}
+record RequestContext(short version, String clientId, String host, Permissions permissions, RequestThrottle throttle) {}

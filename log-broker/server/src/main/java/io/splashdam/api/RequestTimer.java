@@ -21,6 +21,10 @@ public final class RequestTimer {
         this.listeners = List.of(listeners);
     }
 
+    long nowNs() {
+        return nanoClock.getAsLong();
+    }
+
     /** Called when a request was received. */
     TimedRequest begin(RequestHeader header, Connection connection) {
         for (int i = 0; i < listeners.size(); i++) {

@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.classic.SyncRequest;
 import io.splashdam.coordinator.group.classic.SyncRequest.MemberAssignment;
 import io.splashdam.coordinator.group.classic.SyncResponse;
@@ -18,6 +19,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Version 1 adds the throttle time, and version 3 static members. Version 4 is flexible. Version 5 verifies and
  * returns the protocol type and name (KIP-559).
+ *
+ * <p>Requires READ on the group.
  */
 final class SyncGroup implements RequestHandler<SyncGroupRequestData> {
     /** First version in which members send the protocol type and name (KIP-559). */
@@ -35,6 +38,10 @@ final class SyncGroup implements RequestHandler<SyncGroupRequestData> {
                 && (request.protocolType() == null || request.protocolName() == null)) {
             return Futures.completed(
                     new SyncGroupResponseData().setErrorCode(ErrorCode.INCONSISTENT_GROUP_PROTOCOL.code()));
+        }
+        if (!requestContext.permissions().authorizeGroup(AclOperation.READ, request.groupId())) {
+            return Futures.completed(
+                    new SyncGroupResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
         }
         List<MemberAssignment> assignments =
                 new ArrayList<>(request.assignments().size());

@@ -1,7 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.offset.CommitRequest;
 import io.splashdam.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.coordinator.group.offset.CommitResponse;
@@ -24,6 +26,8 @@ import java.util.concurrent.CompletionStage;
  * Version 4 adds TRANSACTION_ABORTABLE. From version 5, the request itself adds the group's offsets to the transaction;
  * before, {@link AddOffsetsToTxn} must have added them, which is verified (KIP-890). Version 6 uses topic ids instead
  * of names (KIP-1319).
+ *
+ * <p>Requires WRITE on the transactional id, and READ on the group and on each topic.
  */
 final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData> {
     private static final int FIRST_WITH_ABORTABLE = 4;
@@ -50,7 +54,7 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             TxnOffsetCommitRequestData request, RequestContext requestContext) {
-        Commits commits = commits(request, requestContext.version() >= FIRST_WITH_IDS);
+        Commits commits = commits(request, requestContext.version() >= FIRST_WITH_IDS, requestContext.permissions());
         if (commits.offsets().isEmpty()) {
             return Futures.completed(commits.response());
         }
@@ -64,10 +68,15 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
                         : Futures.completed(commits.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE)));
     }
 
-    private Commits commits(TxnOffsetCommitRequestData request, boolean byId) {
+    private Commits commits(TxnOffsetCommitRequestData request, boolean byId, Permissions permissions) {
+        ErrorCode ofRequest =
+                Refusals.ofTransactionalOffsets(permissions, request.transactionalId(), request.groupId());
         Commits commits = new Commits(new TxnOffsetCommitResponseData(), new ArrayList<>(), new ArrayList<>());
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
             TopicImage found = byId ? context.topic(TopicIds.fromWire(topic.topicId())) : context.topic(topic.name());
+            ErrorCode refusal = ofRequest.isNone()
+                    ? Refusals.ofTopic(permissions, AclOperation.READ, byId ? null : topic.name(), found)
+                    : ofRequest;
             TxnOffsetCommitResponseTopic topicResponse =
                     new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             commits.response().topics().add(topicResponse);
@@ -76,13 +85,13 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
                 TxnOffsetCommitResponsePartition partitionResponse =
                         new TxnOffsetCommitResponsePartition().setPartitionIndex(number);
                 topicResponse.partitions().add(partitionResponse);
-                if (found != null && number >= 0 && number < found.partitions()) {
+                if (refusal.isNone() && found != null && number >= 0 && number < found.partitions()) {
                     commits.offsets().add(toCore(found, partition));
                     commits.partitionResponses().add(partitionResponse);
                 } else {
-                    boolean isUnknownId = byId && found == null;
+
                     partitionResponse.setErrorCode(
-                            (isUnknownId ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION).code());
+                            (refusal.isNone() ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : refusal).code());
                 }
             }
         }

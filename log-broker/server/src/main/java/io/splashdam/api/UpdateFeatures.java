@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * An update to the current level succeeds. As in Kafka, one invalid update fails the whole request.
  *
  * <p>This class serves a single node. In a cluster, the controller responds ({@link ForwardedApi}).
+ *
+ * <p>Requires ALTER on the cluster.
  */
 final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> {
     private static final int FIRST_WITH_TYPES = 1;
@@ -34,6 +36,10 @@ final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             UpdateFeaturesRequestData request, RequestContext requestContext) {
+        ApiMessage unauthorized = ForwardedApi.authorize(request, requestContext);
+        if (unauthorized != null) {
+            return Futures.completed(unauthorized);
+        }
         FeatureUpdateKey toSet = null;
         for (FeatureUpdateKey update : request.featureUpdates()) {
             String refusal = check(update, requestContext.version());

@@ -1,7 +1,9 @@
 package io.splashdam.api;
 
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.TransactionWrite;
 import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersRequestData;
 import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
@@ -20,6 +22,8 @@ import java.util.concurrent.CompletionStage;
  * and by administrators to end a hanging transaction.
  *
  * <p>Version 1 is flexible. Version 2 adds the transaction version (KIP-1228).
+ *
+ * <p>Requires CLUSTER_ACTION or ALTER on the cluster.
  */
 final class WriteTxnMarkers implements RequestHandler<WriteTxnMarkersRequestData> {
     private static final int VERSION_2 = 2;
@@ -33,14 +37,17 @@ final class WriteTxnMarkers implements RequestHandler<WriteTxnMarkersRequestData
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             WriteTxnMarkersRequestData request, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+        boolean isAllowed = permissions.allowsCluster(AclOperation.ALTER)
+                || permissions.authorizeCluster(AclOperation.CLUSTER_ACTION);
         List<CompletionStage<WritableTxnMarkerResult>> results = new ArrayList<>();
         for (WritableTxnMarker marker : request.markers()) {
-            results.add(write(marker));
+            results.add(write(marker, isAllowed));
         }
         return Futures.combine(results, all -> new WriteTxnMarkersResponseData().setMarkers(all));
     }
 
-    private CompletionStage<WritableTxnMarkerResult> write(WritableTxnMarker marker) {
+    private CompletionStage<WritableTxnMarkerResult> write(WritableTxnMarker marker, boolean isAllowed) {
         TransactionWrite.EndMarker endMarker = new TransactionWrite.EndMarker(
                 marker.producerId(),
                 marker.producerEpoch(),
@@ -49,7 +56,7 @@ final class WriteTxnMarkers implements RequestHandler<WriteTxnMarkersRequestData
                 marker.transactionVersion() >= VERSION_2);
         List<CompletionStage<WritableTxnMarkerTopicResult>> topics = new ArrayList<>();
         for (WritableTxnMarkerTopic topic : marker.topics()) {
-            topics.add(write(topic, endMarker));
+            topics.add(write(topic, endMarker, isAllowed));
         }
         return Futures.combine(
                 topics,
@@ -59,11 +66,12 @@ final class WriteTxnMarkers implements RequestHandler<WriteTxnMarkersRequestData
     }
 
     private CompletionStage<WritableTxnMarkerTopicResult> write(
-            WritableTxnMarkerTopic topic, TransactionWrite.EndMarker endMarker) {
+            WritableTxnMarkerTopic topic, TransactionWrite.EndMarker endMarker, boolean isAllowed) {
         List<CompletionStage<WritableTxnMarkerPartitionResult>> partitions = new ArrayList<>();
         for (int partition : topic.partitionIndexes()) {
-            CompletionStage<ErrorCode> written =
-                    context.markers().write(new TopicPartition(topic.name(), partition), endMarker);
+            CompletionStage<ErrorCode> written = !isAllowed
+                    ? Futures.completed(ErrorCode.CLUSTER_AUTHORIZATION_FAILED)
+                    : context.markers().write(new TopicPartition(topic.name(), partition), endMarker);
             partitions.add(written.thenApply(error -> new WritableTxnMarkerPartitionResult()
                     .setPartitionIndex(partition)
                     .setErrorCode(error.code())));

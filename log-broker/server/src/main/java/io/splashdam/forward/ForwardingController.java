@@ -1,5 +1,6 @@
 package io.splashdam.forward;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class ForwardingController implements Controller {
     private static final short CREATE_PARTITIONS_VERSION = 3;
     private static final short UPDATE_FEATURES_VERSION = 2;
 
+    private final BiFunction<ByteBuffer, @Nullable Caller, CompletableFuture<ByteBuffer>> forward;
     private final ControllerClient client;
     private final PublishedImage published;
     private final TopicCreation creation;
@@ -56,14 +58,29 @@ public final class ForwardingController implements Controller {
      * @param nextProducerId returns an id from the block that the controller has allocated to this broker
      */
     public ForwardingController(
-            Function<ByteBuffer, CompletableFuture<ByteBuffer>> forward,
+            BiFunction<ByteBuffer, @Nullable Caller, CompletableFuture<ByteBuffer>> forward,
             Supplier<ClusterImage> published,
             Supplier<CompletableFuture<Long>> nextProducerId) {
-        this.client = new ControllerClient(forward);
+        this.forward = forward;
+        this.client = new ControllerClient(request -> forward.apply(request, null));
         this.published = new PublishedImage(published);
         this.creation = new TopicCreation(client, this.published);
         this.configs = new ConfigForwarding(client, this.published);
         this.nextProducerId = nextProducerId;
+    }
+
+    private ForwardingController(ForwardingController broker, Caller caller) {
+        forward = broker.forward;
+        client = new ControllerClient(request -> broker.forward.apply(request, caller));
+        published = broker.published;
+        creation = broker.creation.through(client);
+        configs = new ConfigForwarding(client, published);
+        nextProducerId = broker.nextProducerId;
+    }
+
+    @Override
+    public Controller onBehalfOf(Caller caller) {
+        return new ForwardingController(this, caller);
     }
 
     @Override

@@ -32,11 +32,21 @@ final class TopicCreation {
 
     private final ControllerClient client;
     private final PublishedImage published;
-    private final CompletableFuture<?> registrationDeadline = PublishedImage.deadlineIn(REGISTRATION_PERIOD_MS);
+    private final CompletableFuture<?> registrationDeadline;
 
     TopicCreation(ControllerClient client, PublishedImage published) {
+        this(client, published, PublishedImage.deadlineIn(REGISTRATION_PERIOD_MS));
+    }
+
+    private TopicCreation(
+            ControllerClient client, PublishedImage published, CompletableFuture<?> registrationDeadline) {
+        this.registrationDeadline = registrationDeadline;
         this.client = client;
         this.published = published;
+    }
+
+    TopicCreation through(ControllerClient other) {
+        return new TopicCreation(other, published, registrationDeadline);
     }
 
     CompletableFuture<Outcome> create(NewTopic topic, boolean validateOnly) {

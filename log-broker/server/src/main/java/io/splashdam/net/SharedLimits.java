@@ -1,6 +1,7 @@
 package io.splashdam.net;
 
 import java.net.InetAddress;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,15 @@ public final class SharedLimits {
     private final ConcurrentMap<InetAddress, Integer> acceptedByIp = new ConcurrentHashMap<>();
     private volatile int maxConnections;
     private volatile int maxConnectionsPerIp;
+    private volatile Map<InetAddress, Integer> overrides = Map.of();
+    private volatile RateLimit rate = (from, port) -> null;
+
+    /** Limits the rate of new connections. Called by all event loops. */
+    public interface RateLimit {
+        /** Returns the reason why a new connection to a local port must be closed, or null. */
+        @Nullable
+        String admit(InetAddress from, int port);
+    }
 
     /** Creates the limits from the settings of a broker's first listener. */
     public SharedLimits(ListenerSettings settings) {
@@ -34,6 +44,16 @@ public final class SharedLimits {
     public void limitConnections(int atOneTime, int perIp) {
         maxConnections = atOneTime;
         maxConnectionsPerIp = perIp;
+    }
+
+    /** Sets {@code max.connections.per.ip.overrides}. Open connections are not closed. */
+    public void overridePerIp(Map<InetAddress, Integer> limits) {
+        overrides = limits;
+    }
+
+    /** Sets the limit on the rate of new connections. */
+    public void limitRate(RateLimit limit) {
+        rate = limit;
     }
 
     /** Returns the number of open connections of all listeners. */
@@ -56,15 +76,16 @@ public final class SharedLimits {
      * or null if it is within the limits.
      */
     @Nullable
-    String accepted(InetAddress from) {
+    String accepted(InetAddress from, int port) {
         int count = accepted.incrementAndGet();
         int countFromThere = acceptedByIp.merge(from, 1, Integer::sum);
         if (count > maxConnections) {
             return maxConnections + " connections are open already (max.connections)";
         }
-        return countFromThere > maxConnectionsPerIp
-                ? maxConnectionsPerIp + " connections from this address are open already (max.connections.per.ip)"
-                : null;
+        int maxFromThere = overrides.getOrDefault(from, maxConnectionsPerIp);
+        return countFromThere > maxFromThere
+                ? maxFromThere + " connections from this address are open already (max.connections.per.ip)"
+                : rate.admit(from, port);
     }
 
     void closed(InetAddress from) {

@@ -211,7 +211,7 @@ public final class SocketListener implements AutoCloseable {
     private void accept(Channel channel) {
         InetAddress from = ((InetSocketAddress) channel.remoteAddress()).getAddress();
         accepted.incrementAndGet();
-        String refusal = limits.accepted(from);
+        String refusal = limits.accepted(from, ((InetSocketAddress) channel.localAddress()).getPort());
         channel.closeFuture().addListener(closed -> {
             accepted.decrementAndGet();
             limits.closed(from);

@@ -9,6 +9,7 @@ import io.splashdam.api.SlowRequestLog;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ListenerFactory;
 import io.splashdam.cluster.Node;
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
 import io.splashdam.config.NetworkConfig;
@@ -16,8 +17,11 @@ import io.splashdam.config.NetworkConfig.Limits;
 import io.splashdam.net.ListenerSettings;
 import io.splashdam.net.SharedLimits;
 import io.splashdam.observe.EventLine;
+import io.splashdam.quota.ClientQuotas;
+import io.splashdam.quota.ConnectionRates;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +35,7 @@ public final class KafkaListeners implements ListenerFactory {
     private @Nullable SharedResources shared;
 
     /** The limits and fetch sessions that all listeners of a broker share. */
-    private record SharedResources(SharedLimits limits, FetchSessions fetchSessions) {}
+    private record SharedResources(SharedLimits limits, FetchSessions fetchSessions, ClientQuotas quotas) {}
 
     @Override
     public Listener listen(Broker broker, ListenerConfig listener) throws IOException {
@@ -74,10 +78,39 @@ public final class KafkaListeners implements ListenerFactory {
                     .addListener(changed -> limits.limitConnections(
                             changed.network().limits().maxConnections(),
                             changed.network().limits().maxConnectionsPerIp()));
-            common = new SharedResources(limits, sessions);
+            limitNewConnections(broker, limits);
+            var quotas = new ClientQuotas(
+                    broker.config().quota(), () -> broker.image().security(), KafkaListeners::nowMs);
+            common = new SharedResources(limits, sessions, quotas);
             shared = common;
         }
         return common;
+    }
+
+    private static void limitNewConnections(Broker broker, SharedLimits limits) {
+        broker.dynamicConfig()
+                .addListener(changed -> limits.overridePerIp(changed.quota().connectionsByIp()));
+        limits.overridePerIp(broker.config().quota().connectionsByIp());
+        var rates = new ConnectionRates(
+                () -> broker.config().quota(), () -> broker.image().security());
+        int reservedPort = portReservedForBrokers(broker.config());
+        limits.limitRate((from, port) -> rates.admit(from, port == reservedPort, nowMs()));
+    }
+
+    /** Returns the port of the listener for brokers if clients have another one, and otherwise -1. */
+    private static int portReservedForBrokers(BrokerConfig config) {
+        var cluster = config.cluster();
+        List<ListenerConfig> listeners = config.network().listeners();
+        for (ListenerConfig each : listeners) {
+            if (cluster != null && listeners.size() > 1 && each.name().equals(cluster.interBrokerListener())) {
+                return each.bind().port();
+            }
+        }
+        return -1;
+    }
+
+    private static long nowMs() {
+        return System.nanoTime() / 1_000_000;
     }
 
     private static ApiContext context(
@@ -100,6 +133,8 @@ public final class KafkaListeners implements ListenerFactory {
                 broker.dynamicConfig(),
                 broker.clock(),
                 common.fetchSessions(),
+                broker.authorizer(),
+                common.quotas(),
                 listener,
                 node::get);
     }

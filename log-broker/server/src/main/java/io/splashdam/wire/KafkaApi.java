@@ -3,16 +3,22 @@ package io.splashdam.wire;
 import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.AddRaftVoterRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterClientQuotasRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterUserScramCredentialsRequestData;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
 import io.splashdam.shaded.kafka.common.message.ConsumerGroupDescribeRequestData;
 import io.splashdam.shaded.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import io.splashdam.shaded.kafka.common.message.CreateAclsRequestData;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.CreateTopicsRequestData;
+import io.splashdam.shaded.kafka.common.message.DeleteAclsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteGroupsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteRecordsRequestData;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsRequestData;
+import io.splashdam.shaded.kafka.common.message.DescribeAclsRequestData;
+import io.splashdam.shaded.kafka.common.message.DescribeClientQuotasRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeClusterRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeConfigsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeGroupsRequestData;
@@ -21,6 +27,7 @@ import io.splashdam.shaded.kafka.common.message.DescribeProducersRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeQuorumRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeTopicPartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeTransactionsRequestData;
+import io.splashdam.shaded.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
 import io.splashdam.shaded.kafka.common.message.EndTxnRequestData;
 import io.splashdam.shaded.kafka.common.message.FetchRequestData;
@@ -83,6 +90,9 @@ enum KafkaApi {
     END_TXN(26, 0, 5, 3),
     WRITE_TXN_MARKERS(27, 1, 2, 1),
     TXN_OFFSET_COMMIT(28, 0, 6, 3),
+    DESCRIBE_ACLS(29, 1, 3, 2),
+    CREATE_ACLS(30, 1, 3, 2),
+    DELETE_ACLS(31, 1, 3, 2),
     DESCRIBE_CONFIGS(32, 1, 4, 4),
     ALTER_CONFIGS(33, 0, 2, 2),
     DESCRIBE_LOG_DIRS(35, 1, 5, 2),
@@ -93,6 +103,10 @@ enum KafkaApi {
     ALTER_PARTITION_REASSIGNMENTS(45, 0, 1, 0),
     LIST_PARTITION_REASSIGNMENTS(46, 0, 0, 0),
     OFFSET_DELETE(47, 0, 0, Short.MAX_VALUE),
+    DESCRIBE_CLIENT_QUOTAS(48, 0, 1, 1),
+    ALTER_CLIENT_QUOTAS(49, 0, 1, 1),
+    DESCRIBE_USER_SCRAM_CREDENTIALS(50, 0, 0, 0),
+    ALTER_USER_SCRAM_CREDENTIALS(51, 0, 0, 0),
     DESCRIBE_QUORUM(55, 0, 2, 0),
     UPDATE_FEATURES(57, 0, 2, 0),
     DESCRIBE_CLUSTER(60, 0, 2, 0),
@@ -218,6 +232,9 @@ enum KafkaApi {
             case TXN_OFFSET_COMMIT -> new TxnOffsetCommitRequestData();
             case DESCRIBE_TRANSACTIONS -> new DescribeTransactionsRequestData();
             case LIST_TRANSACTIONS -> new ListTransactionsRequestData();
+            case DESCRIBE_ACLS -> new DescribeAclsRequestData();
+            case CREATE_ACLS -> new CreateAclsRequestData();
+            case DELETE_ACLS -> new DeleteAclsRequestData();
             case DESCRIBE_CONFIGS -> new DescribeConfigsRequestData();
             case ALTER_CONFIGS -> new AlterConfigsRequestData();
             case DESCRIBE_LOG_DIRS -> new DescribeLogDirsRequestData();
@@ -226,6 +243,10 @@ enum KafkaApi {
             case ELECT_LEADERS -> new ElectLeadersRequestData();
             case INCREMENTAL_ALTER_CONFIGS -> new IncrementalAlterConfigsRequestData();
             case OFFSET_DELETE -> new OffsetDeleteRequestData();
+            case DESCRIBE_CLIENT_QUOTAS -> new DescribeClientQuotasRequestData();
+            case ALTER_CLIENT_QUOTAS -> new AlterClientQuotasRequestData();
+            case DESCRIBE_USER_SCRAM_CREDENTIALS -> new DescribeUserScramCredentialsRequestData();
+            case ALTER_USER_SCRAM_CREDENTIALS -> new AlterUserScramCredentialsRequestData();
             case DESCRIBE_QUORUM -> new DescribeQuorumRequestData();
             case UPDATE_FEATURES -> new UpdateFeaturesRequestData();
             case DESCRIBE_CLUSTER -> new DescribeClusterRequestData();

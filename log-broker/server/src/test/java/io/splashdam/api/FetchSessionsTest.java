@@ -2,6 +2,7 @@ package io.splashdam.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.access.Caller;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.wire.FetchRequest;
 import io.splashdam.wire.RequestedTopic;
@@ -36,13 +37,14 @@ class FetchSessionsTest {
     void leastRecentlyUsedSessionIsEvicted() {
         FetchSession unused = open(0).session();
         FetchSession used = open(0).session();
-        sessions.find(request(used.id(), 1, List.of(), List.of()), FetchSessions.MIN_EVICTION_MS);
+        sessions.find(request(used.id(), 1, List.of(), List.of()), FetchSessions.MIN_EVICTION_MS, Caller.ANONYMOUS);
 
         assertThat(open(FetchSessions.MIN_EVICTION_MS).session()).isNotNull();
-        assertThat(sessions.find(request(unused.id(), 1, List.of(), List.of()), 0)
+        assertThat(sessions.find(request(unused.id(), 1, List.of(), List.of()), 0, Caller.ANONYMOUS)
                         .error())
                 .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
-        assertThat(sessions.find(request(used.id(), 2, List.of(), List.of()), 0).error())
+        assertThat(sessions.find(request(used.id(), 2, List.of(), List.of()), 0, Caller.ANONYMOUS)
+                        .error())
                 .isEqualTo(ErrorCode.NONE);
     }
 
@@ -50,7 +52,8 @@ class FetchSessionsTest {
     void sessionWithoutPartitionsIsClosed() {
         FetchSession session = open(0).session();
         List<FetchRequest.ForgottenPartition> all = List.of(new FetchRequest.ForgottenPartition(TOPIC, 0));
-        assertThat(sessions.find(request(session.id(), 1, List.of(), all), 0).session())
+        assertThat(sessions.find(request(session.id(), 1, List.of(), all), 0, Caller.ANONYMOUS)
+                        .session())
                 .isNull();
         assertThat(sessions.size()).isZero();
     }
@@ -89,7 +92,8 @@ class FetchSessionsTest {
                     model.remove(partition);
                 }
             }
-            FetchSessions.SessionLookup found = sessions.find(request(session.id(), epoch, wanted, forgotten), epoch);
+            FetchSessions.SessionLookup found =
+                    sessions.find(request(session.id(), epoch, wanted, forgotten), epoch, Caller.ANONYMOUS);
             assertThat(found.isIncremental()).isTrue();
             Map<Integer, Long> held = new HashMap<>();
             found.session().wanted().forEach(each -> held.put(each.partition(), each.fetchOffset()));
@@ -98,7 +102,7 @@ class FetchSessionsTest {
     }
 
     private FetchSessions.SessionLookup open(long nowMs) {
-        return sessions.find(request(0, 0, List.of(partition(0, 0)), List.of()), nowMs);
+        return sessions.find(request(0, 0, List.of(partition(0, 0)), List.of()), nowMs, Caller.ANONYMOUS);
     }
 
     private static FetchRequest.FetchPartition partition(int number, long offset) {

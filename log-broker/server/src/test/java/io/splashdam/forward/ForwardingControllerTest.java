@@ -118,7 +118,8 @@ class ForwardingControllerTest {
     }
 
     private Topics topics(Map<String, String> settings) {
-        var controller = new ForwardingController(this::receive, () -> image, CompletableFuture::new);
+        var controller =
+                new ForwardingController((bytes, caller) -> receive(bytes), () -> image, CompletableFuture::new);
         return new Topics(controller, new DynamicBrokerConfig(BrokerConfig.of(settings)), () -> image);
     }
 

@@ -323,7 +323,8 @@ class ConsumerProtocolAgainstKafkaTest {
                         null,
                         holding,
                         "client",
-                        "localhost/127.0.0.1");
+                        "localhost/127.0.0.1",
+                        topicName -> true);
             }
 
             void onResponse(ConsumerHeartbeatResponse response) {

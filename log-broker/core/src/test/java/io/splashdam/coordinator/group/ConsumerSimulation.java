@@ -209,7 +209,8 @@ final class ConsumerSimulation {
                     isFull && memberId.hashCode() % 3 == 0 ? "range" : null,
                     isFull || hasNews ? owned : null,
                     "client",
-                    "/127.0.0.1");
+                    "/127.0.0.1",
+                    topicName -> true);
         }
 
         void onResponse(ConsumerHeartbeatResponse response) {
@@ -247,7 +248,19 @@ final class ConsumerSimulation {
             }
             boolean isForAWhile = instance != null && random.nextBoolean();
             ConsumerHeartbeatRequest request = new ConsumerHeartbeatRequest(
-                    GROUP, memberId, isForAWhile ? -2 : -1, instance, null, -1, null, null, null, null, "c", "/h");
+                    GROUP,
+                    memberId,
+                    isForAWhile ? -2 : -1,
+                    instance,
+                    null,
+                    -1,
+                    null,
+                    null,
+                    null,
+                    null,
+                    "c",
+                    "/h",
+                    topicName -> true);
             GroupCoordinatorFixture.answer(world.send(world.coordinator.consumerHeartbeat(request, true)));
             owned = Assignment.EMPTY;
             epoch = 0;

@@ -1,5 +1,7 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.access.Permissions;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.config.SettingCatalog;
 import io.splashdam.shaded.kafka.clients.admin.AlterConfigOp.OpType;
 import io.splashdam.shaded.kafka.common.config.ConfigResource;
@@ -19,7 +21,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Handles AlterConfigs and IncrementalAlterConfigs. */
-record ConfigApis(Controller controller) {
+record ConfigApis(Controller controller, ControllerAccess access) {
     private static final ApiError INVALID_CHANGE =
             new ApiError(Errors.INVALID_REQUEST, "Each change needs a known operation, and a value unless it deletes.");
 
@@ -38,7 +40,11 @@ record ConfigApis(Controller controller) {
             }
         }
         return controller
-                .legacyAlterConfigs(request.context(), changes.accepted(), given.validateOnly(), request.isForwarded())
+                .legacyAlterConfigs(
+                        request.context(),
+                        changes.accepted(access.permissionsOf(request)),
+                        given.validateOnly(),
+                        request.isForwarded())
                 .thenApply(results -> {
                     var response = new AlterConfigsResponseData();
                     changes.report(
@@ -69,7 +75,10 @@ record ConfigApis(Controller controller) {
         }
         return controller
                 .incrementalAlterConfigs(
-                        request.context(), changes.accepted(), given.validateOnly(), request.isForwarded())
+                        request.context(),
+                        changes.accepted(access.permissionsOf(request)),
+                        given.validateOnly(),
+                        request.isForwarded())
                 .thenApply(results -> {
                     var response = new IncrementalAlterConfigsResponseData();
                     changes.report(
@@ -82,6 +91,17 @@ record ConfigApis(Controller controller) {
                                             .setErrorMessage(error.message())));
                     return response;
                 });
+    }
+
+    private static Errors authorize(Permissions permissions, ConfigResource resource) {
+        AclOperation alter = AclOperation.ALTER_CONFIGS;
+        return switch (resource.type()) {
+            case TOPIC ->
+                permissions.authorizeTopic(alter, resource.name()) ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
+            case GROUP ->
+                permissions.authorizeGroup(alter, resource.name()) ? Errors.NONE : Errors.GROUP_AUTHORIZATION_FAILED;
+            default -> permissions.authorizeCluster(alter) ? Errors.NONE : Errors.CLUSTER_AUTHORIZATION_FAILED;
+        };
     }
 
     /** Collects the changes of a request. A resource with a malformed change is rejected as a whole. */
@@ -105,7 +125,13 @@ record ConfigApis(Controller controller) {
             }
         }
 
-        Map<ConfigResource, Map<String, T>> accepted() {
+        Map<ConfigResource, Map<String, T>> accepted(Permissions permissions) {
+            for (ConfigResource resource : changes.keySet()) {
+                Errors error = authorize(permissions, resource);
+                if (error != Errors.NONE) {
+                    rejected.put(resource, new ApiError(error));
+                }
+            }
             changes.keySet().removeAll(rejected.keySet());
             return changes;
         }

@@ -1,11 +1,15 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.access.AuditLog;
+import io.splashdam.access.Caller;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.kraft.raft.RaftNode;
+import io.splashdam.kraft.rpc.Forwarding;
 import io.splashdam.shaded.kafka.common.errors.InvalidRequestException;
 import io.splashdam.shaded.kafka.common.message.AllocateProducerIdsRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import io.splashdam.shaded.kafka.common.message.AlterPartitionRequestData;
+import io.splashdam.shaded.kafka.common.message.AlterUserScramCredentialsRequestData;
 import io.splashdam.shaded.kafka.common.message.AssignReplicasToDirsRequestData;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
 import io.splashdam.shaded.kafka.common.message.EnvelopeRequestData;
@@ -20,6 +24,7 @@ import io.splashdam.shaded.kafka.controller.Controller;
 import io.splashdam.shaded.kafka.controller.ControllerRequestContext;
 import io.splashdam.shaded.kafka.controller.QuorumController;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -28,8 +33,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Routes the requests of the controller listener, in all versions of Kafka 4.4. ACLs, quotas, SCRAM credentials and delegation
- * tokens are left out, because the brokers would not enforce them. Thread-safe.
+ * Routes the requests of the controller listener, in all versions of Kafka 4.4. Delegation tokens are left out.
+ * Thread-safe.
  */
 public final class ControllerApis {
     private static final Set<ApiKeys> RAFT = EnumSet.of(
@@ -61,6 +66,13 @@ public final class ControllerApis {
         ROUTES.put(ApiKeys.DELETE_TOPICS, (apis, request) -> apis.deletion.deleteTopics(request));
         ROUTES.put(ApiKeys.ALTER_CONFIGS, (apis, request) -> apis.configs.replace(request));
         ROUTES.put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, (apis, request) -> apis.configs.alter(request));
+        ROUTES.put(ApiKeys.CREATE_ACLS, (apis, request) -> SecurityApis.createAcls(apis.controller, request));
+        ROUTES.put(ApiKeys.DELETE_ACLS, (apis, request) -> SecurityApis.deleteAcls(apis.controller, request));
+        ROUTES.put(ApiKeys.ALTER_CLIENT_QUOTAS, (apis, request) -> SecurityApis.alterQuotas(apis.controller, request));
+        direct(
+                ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
+                AlterUserScramCredentialsRequestData.class,
+                Controller::alterUserScramCredentials);
         direct(ApiKeys.ALTER_PARTITION, AlterPartitionRequestData.class, Controller::alterPartition);
         direct(ApiKeys.ALLOCATE_PRODUCER_IDS, AllocateProducerIdsRequestData.class, Controller::allocateProducerIds);
         direct(
@@ -86,6 +98,7 @@ public final class ControllerApis {
     private final TopicCreation creation;
     private final TopicDeletion deletion;
     private final ConfigApis configs;
+    private final ControllerAccess access;
 
     private interface Route {
         CompletableFuture<? extends ApiMessage> handle(ControllerApis apis, Request request);
@@ -102,9 +115,10 @@ public final class ControllerApis {
         this.controller = controller;
         this.detector = detector;
         nodes = new NodeApis(raft, controller, detector);
-        creation = new TopicCreation(controller);
-        deletion = new TopicDeletion(controller, config.isDeleteTopicEnabled());
-        configs = new ConfigApis(controller);
+        access = new ControllerAccess(config.authorizer(), raft.image(), new AuditLog(InstantSource.system()));
+        creation = new TopicCreation(controller, access);
+        deletion = new TopicDeletion(controller, access, config.isDeleteTopicEnabled());
+        configs = new ConfigApis(controller, access);
     }
 
     /** Adds an API whose request and response Kafka's controller handles as they are. */
@@ -117,7 +131,7 @@ public final class ControllerApis {
     }
 
     /** Returns the error after which the sender of a request tries another controller. */
-    static Exception notStarted(ApiKeys key) {
+    static RuntimeException notStarted(ApiKeys key) {
         return (RAFT.contains(key) ? Errors.BROKER_NOT_AVAILABLE : Errors.NOT_CONTROLLER).exception();
     }
 
@@ -131,9 +145,13 @@ public final class ControllerApis {
 
     CompletableFuture<ApiMessage> handle(Request request) {
         try {
+            access.check(request);
             return Objects.requireNonNull(ROUTES.get(request.header().apiKey()))
                     .handle(this, request)
-                    .thenApply(ApiMessage.class::cast);
+                    .thenApply(response -> {
+                        access.audit(request, response);
+                        return response;
+                    });
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -150,7 +168,8 @@ public final class ControllerApis {
         if (!header.apiKey().forwardable || !keys().contains(header.apiKey())) {
             throw new InvalidRequestException(header.apiKey().name + " cannot be forwarded");
         }
-        Request request = Request.parse(envelope.connection(), header, bytes, true);
+        Caller caller = Forwarding.callerOf(envelope.data(EnvelopeRequestData.class), Request.LISTENER);
+        Request request = Request.parse(envelope.connection(), header, bytes, caller);
         return handle(request)
                 .exceptionally(failure -> {
                     if (Errors.forException(failure) == Errors.NOT_CONTROLLER) {

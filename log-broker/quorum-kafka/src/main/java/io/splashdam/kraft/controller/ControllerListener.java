@@ -58,7 +58,7 @@ public final class ControllerListener implements FrameHandler {
         if (header.apiKey() == ApiKeys.API_VERSIONS) {
             send(connection.expectResponse(), apiVersions(header));
         } else if (ControllerApis.keys().contains(header.apiKey())) {
-            handle(Request.parse(connection, header, bytes, false), connection.expectResponse());
+            handle(Request.parse(connection, header, bytes, null), connection.expectResponse());
         } else {
             connection.close("this is the port of a controller, which does not serve " + header.apiKey().name);
         }

@@ -73,7 +73,7 @@ public final class Controllers {
                 .setFatalFaultHandler(faults);
     }
 
-    /** Returns the context for an operation of the controller. There is no authentication yet. */
+    /** Returns the context for an operation of the controller. It only uses the principal for delegation tokens. */
     public static ControllerRequestContext context(RequestHeaderData header) {
         return new ControllerRequestContext(header, KafkaPrincipal.ANONYMOUS, OptionalLong.empty());
     }

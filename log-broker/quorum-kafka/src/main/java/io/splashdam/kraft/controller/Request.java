@@ -1,5 +1,6 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.access.Caller;
 import io.splashdam.net.Connection;
 import io.splashdam.shaded.kafka.common.errors.UnsupportedVersionException;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
@@ -9,21 +10,37 @@ import io.splashdam.shaded.kafka.common.requests.AbstractRequest;
 import io.splashdam.shaded.kafka.common.requests.RequestHeader;
 import io.splashdam.shaded.kafka.controller.ControllerRequestContext;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a decoded request to the controller listener.
  *
- * @param isForwarded whether a broker has sent it in an envelope
+ * @param forwardedFor the client for which a broker has sent it in an envelope, or null
  */
-record Request(Connection connection, RequestHeader header, AbstractRequest body, boolean isForwarded) {
+record Request(
+        Connection connection,
+        RequestHeader header,
+        AbstractRequest body,
+        @Nullable Caller forwardedFor) {
+    static final String LISTENER = "controller";
+
     /** Decodes the body that follows a header. */
-    static Request parse(Connection connection, RequestHeader header, ByteBuffer bytes, boolean isForwarded) {
+    static Request parse(Connection connection, RequestHeader header, ByteBuffer bytes, @Nullable Caller forwardedFor) {
         if (!header.isApiVersionSupported()) {
             throw new UnsupportedVersionException(
                     header.apiKey().name + " version " + header.apiVersion() + " is not supported");
         }
         var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(bytes));
-        return new Request(connection, header, body.request, isForwarded);
+        return new Request(connection, header, body.request, forwardedFor);
+    }
+
+    boolean isForwarded() {
+        return forwardedFor != null;
+    }
+
+    /** Returns the client to authorize. */
+    Caller caller() {
+        return forwardedFor != null ? forwardedFor : new Caller(connection.principal(), connection.address(), LISTENER);
     }
 
     <T extends ApiMessage> T data(Class<T> type) {

@@ -1,5 +1,8 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.access.Permissions;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.shaded.kafka.common.internals.Topic;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData;
 import io.splashdam.shaded.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -21,11 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Handles CreateTopics and CreatePartitions. */
-record TopicCreation(Controller controller) {
+record TopicCreation(Controller controller, ControllerAccess access) {
     private static final ApiError RESERVED = new ApiError(
             Errors.INVALID_REQUEST, "This name is reserved for the cluster metadata. Choose another name.");
 
     CompletableFuture<CreateTopicsResponseData> createTopics(Request request) {
+        Permissions permissions = access.permissionsOf(request);
         var given = request.data(CreateTopicsRequestData.class);
         Map<String, ApiError> rejected = new LinkedHashMap<>();
         Duplicates.in(given.topics(), CreatableTopic::name).forEach(name -> rejected.put(name, Duplicates.ERROR));
@@ -33,12 +37,17 @@ record TopicCreation(Controller controller) {
         for (CreatableTopic topic : given.topics()) {
             if (topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
                 rejected.put(topic.name(), RESERVED);
+            } else if (!permissions.authorizeClusterOrTopic(AclOperation.CREATE, topic.name())) {
+                rejected.putIfAbsent(topic.name(), ControllerAccess.TOPIC_REFUSED);
             } else if (!rejected.containsKey(topic.name())) {
                 topic.configs().forEach(config -> config.setValue(ConfigApis.stored(config.name(), config.value())));
                 accepted.topics().add(topic.duplicate());
             }
         }
-        Set<String> names = accepted.topics().stream().map(CreatableTopic::name).collect(Collectors.toSet());
+        Set<String> names = accepted.topics().stream()
+                .map(CreatableTopic::name)
+                .filter(name -> permissions.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name))
+                .collect(Collectors.toSet());
         return controller
                 .createTopics(request.context(), accepted, names, request.isForwarded())
                 .thenApply(response -> {
@@ -52,20 +61,28 @@ record TopicCreation(Controller controller) {
     }
 
     CompletableFuture<CreatePartitionsResponseData> createPartitions(Request request) {
+        Permissions permissions = access.permissionsOf(request);
         var given = request.data(CreatePartitionsRequestData.class);
-        Set<String> repeated = Duplicates.in(given.topics(), CreatePartitionsTopic::name);
+        Map<String, ApiError> rejected = new LinkedHashMap<>();
+        Duplicates.in(given.topics(), CreatePartitionsTopic::name)
+                .forEach(name -> rejected.put(name, Duplicates.ERROR));
+        for (CreatePartitionsTopic topic : given.topics()) {
+            if (!permissions.authorizeTopic(AclOperation.ALTER, topic.name())) {
+                rejected.putIfAbsent(topic.name(), ControllerAccess.TOPIC_REFUSED);
+            }
+        }
         List<CreatePartitionsTopic> accepted = given.topics().stream()
-                .filter(topic -> !repeated.contains(topic.name()))
+                .filter(topic -> !rejected.containsKey(topic.name()))
                 .toList();
         return controller
                 .createPartitions(request.context(), accepted, given.validateOnly())
                 .thenApply(results -> {
                     var response = new CreatePartitionsResponseData().setResults(new ArrayList<>(results));
-                    repeated.forEach(name -> response.results()
+                    rejected.forEach((name, error) -> response.results()
                             .add(new CreatePartitionsTopicResult()
                                     .setName(name)
-                                    .setErrorCode(Duplicates.ERROR.error().code())
-                                    .setErrorMessage(Duplicates.ERROR.message())));
+                                    .setErrorCode(error.error().code())
+                                    .setErrorMessage(error.message())));
                     return response;
                 });
     }

@@ -1,5 +1,7 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.access.Permissions;
+import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.shaded.kafka.common.Uuid;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsResponseData;
 import io.splashdam.shaded.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
@@ -17,7 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DeleteTopics. Clients give names, or ids since version 6, while Kafka's controller deletes by id. */
-record TopicDeletion(Controller controller, boolean isEnabled) {
+record TopicDeletion(Controller controller, ControllerAccess access, boolean isEnabled) {
     private static final short FIRST_WITH_DELETION_DISABLED = 3;
     private static final ApiError AMBIGUOUS =
             new ApiError(Errors.INVALID_REQUEST, "Specify either the name or the id of a topic.");
@@ -26,6 +28,9 @@ record TopicDeletion(Controller controller, boolean isEnabled) {
     private record Target(@Nullable String name, Uuid id, ApiError error) {}
 
     CompletableFuture<DeleteTopicsResponseData> deleteTopics(Request request) {
+        if (!controller.isActive()) {
+            throw Errors.NOT_CONTROLLER.exception();
+        }
         if (!isEnabled) {
             Errors error = request.header().apiVersion() < FIRST_WITH_DELETION_DISABLED
                     ? Errors.INVALID_REQUEST
@@ -39,17 +44,29 @@ record TopicDeletion(Controller controller, boolean isEnabled) {
                     request,
                     ((DeleteTopicsRequest) request.body())
                             .topics().stream()
-                                    .map(topic -> resolve(topic.name(), topic.topicId(), ids, names))
+                                    .map(topic -> resolve(
+                                            topic.name(), topic.topicId(), ids, names, access.permissionsOf(request)))
                                     .toList());
         });
     }
 
-    private static Target resolve(@Nullable String name, Uuid id, Map<String, Uuid> ids, Map<Uuid, String> names) {
+    private static Target resolve(
+            @Nullable String name, Uuid id, Map<String, Uuid> ids, Map<Uuid, String> names, Permissions permissions) {
         if ((name == null) == id.equals(Uuid.ZERO_UUID)) {
             return new Target(name, id, AMBIGUOUS);
         }
+        String known = name == null ? names.get(id) : name;
+        if (known == null) {
+            return new Target(null, id, new ApiError(Errors.UNKNOWN_TOPIC_ID));
+        }
+        if (!permissions.authorizeClusterOrTopic(AclOperation.DELETE, known)) {
+            boolean isVisible = permissions.allowsDescribing(known);
+            if (!isVisible || ids.containsKey(known)) {
+                return new Target(isVisible ? known : name, id, ControllerAccess.TOPIC_REFUSED);
+            }
+        }
         if (name == null) {
-            return new Target(names.get(id), id, ApiError.NONE);
+            return new Target(known, id, ApiError.NONE);
         }
         Uuid found = ids.get(name);
         return found == null

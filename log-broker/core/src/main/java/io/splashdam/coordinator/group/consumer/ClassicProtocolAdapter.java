@@ -80,7 +80,7 @@ public final class ClassicProtocolAdapter {
         }
         ConsumerMember member =
                 (known == null ? ConsumerMember.joining(memberId) : known).with(wanted(known, request, subscription));
-        Change change = progress.subscribe(draft, known, member, timers, image, now);
+        Change change = progress.subscribe(draft, known, member, timers, image, null, now);
         progress.increaseEpochIfChanged(draft, change.needsEpoch(), "member " + memberId + " joins", timers, image);
         progress.assign(draft, image, now);
         Assignment owned = ConsumerProtocol.byId(subscription.owned(), image);

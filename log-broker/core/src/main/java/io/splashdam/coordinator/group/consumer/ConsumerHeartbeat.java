@@ -270,7 +270,7 @@ public final class ConsumerHeartbeat {
             ConsumerTimers timers,
             ClusterImage image,
             ClockReading now) {
-        Change change = progress.subscribe(draft, known, member, timers, image, now);
+        Change change = progress.subscribe(draft, known, member, timers, image, request.isVisible(), now);
         String reason = "member " + member.memberId() + (known == null ? " joins" : " has changed its subscription");
         progress.increaseEpochIfChanged(draft, change.needsEpoch(), reason, timers, image);
         progress.assign(draft, image, now);

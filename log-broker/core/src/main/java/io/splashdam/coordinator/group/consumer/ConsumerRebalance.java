@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ public final class ConsumerRebalance {
      * Stores a member's subscription.
      *
      * @param former the member before the request; null if it is new
+     * @param isVisible tells which topics the member may describe; null for the classic protocol, which has no regular expressions
      */
     Change subscribe(
             GroupDraft draft,
@@ -53,6 +55,7 @@ public final class ConsumerRebalance {
             ConsumerMember member,
             ConsumerTimers timers,
             ClusterImage image,
+            @Nullable Predicate<String> isVisible,
             ClockReading now) {
         String groupId = draft.group().groupId();
         MemberSubscription before = former == null ? MemberSubscription.NONE : former.subscription();
@@ -64,7 +67,8 @@ public final class ConsumerRebalance {
         if (isRegexNew) {
             removeUnusedRegexes(draft);
         }
-        boolean hasMatchesChanged = resolve(draft, timers, image, now);
+        boolean hasMatchesChanged =
+                isVisible != null && after.hasRegex() && resolve(draft, timers, image, isVisible, now);
         boolean isOther = isRegexNew || !before.topicNames().equals(after.topicNames());
         return new Change(isOther || hasMatchesChanged && after.hasRegex(), isOther || hasMatchesChanged);
     }
@@ -87,7 +91,12 @@ public final class ConsumerRebalance {
      * <p>Matching one topic name takes about a microsecond. The next evaluation is delayed by a millisecond for each
      * name, so that evaluations use less than a thousandth of the shard's time.
      */
-    private static boolean resolve(GroupDraft draft, ConsumerTimers timers, ClusterImage image, ClockReading now) {
+    private static boolean resolve(
+            GroupDraft draft,
+            ConsumerTimers timers,
+            ClusterImage image,
+            Predicate<String> isVisible,
+            ClockReading now) {
         if (draft.group().resolvedRegexes().isEmpty() && draft.group().regexes().isEmpty()) {
             return false;
         }
@@ -99,7 +108,7 @@ public final class ConsumerRebalance {
             if (former != null && !isDue) {
                 continue;
             }
-            SortedSet<String> topics = TopicRegexes.resolve(regex, image);
+            SortedSet<String> topics = TopicRegexes.resolve(regex, image, isVisible);
             if (former == null || !former.topics().equals(topics)) {
                 hasChanged = true;
                 ResolvedRegex resolved = new ResolvedRegex(topics, 0, now.wallMs());

@@ -8,6 +8,7 @@ import io.splashdam.cluster.TopicImage;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,17 +69,17 @@ final class TopicRegexes {
     }
 
     /**
-     * Returns the names of all matching topics. Returns none if the expression is invalid, which is possible if another
+     * Returns the names of the matching topics that are visible. Returns none if the expression is invalid, which is possible if another
      * broker has accepted it.
      */
-    static SortedSet<String> resolve(String regex, ClusterImage image) {
+    static SortedSet<String> resolve(String regex, ClusterImage image, Predicate<String> isVisible) {
         if (check(regex) != null) {
             return Collections.emptySortedSet();
         }
         Pattern pattern = Pattern.compile(regex);
         SortedSet<String> names = new TreeSet<>();
         for (TopicImage topic : image.topics()) {
-            if (!topic.isInternal() && pattern.matches(topic.name())) {
+            if (!topic.isInternal() && pattern.matches(topic.name()) && isVisible.test(topic.name())) {
                 names.add(topic.name());
             }
         }

@@ -64,7 +64,19 @@ class ConsumerProtocolTest {
 
     private ConsumerHeartbeatResponse beat(String member, int epoch, @Nullable Assignment owned) {
         return send(new ConsumerHeartbeatRequest(
-                "g", member, epoch, null, null, -1, null, null, null, owned, "client", "/127.0.0.1"));
+                "g",
+                member,
+                epoch,
+                null,
+                null,
+                -1,
+                null,
+                null,
+                null,
+                owned,
+                "client",
+                "/127.0.0.1",
+                topicName -> true));
     }
 
     private static ConsumerHeartbeatRequest request(
@@ -75,7 +87,19 @@ class ConsumerProtocolTest {
             @Nullable String regex,
             @Nullable Assignment owned) {
         return new ConsumerHeartbeatRequest(
-                "g", member, epoch, instance, null, 10_000, topics, regex, null, owned, "client", "/127.0.0.1");
+                "g",
+                member,
+                epoch,
+                instance,
+                null,
+                10_000,
+                topics,
+                regex,
+                null,
+                owned,
+                "client",
+                "/127.0.0.1",
+                topicName -> true);
     }
 
     private ErrorCode commit(String member, int epoch, int partition) {
@@ -264,7 +288,19 @@ class ConsumerProtocolTest {
         assertThat(send(request("a", null, -3, null, null, null)).error()).isEqualTo(ErrorCode.INVALID_REQUEST);
         assertThat(beat("a", 2).error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         ConsumerHeartbeatRequest other = new ConsumerHeartbeatRequest(
-                "g", "a", 0, null, null, 1_000, List.of("orders"), null, "sticky", NOTHING, "client", "/127.0.0.1");
+                "g",
+                "a",
+                0,
+                null,
+                null,
+                1_000,
+                List.of("orders"),
+                null,
+                "sticky",
+                NOTHING,
+                "client",
+                "/127.0.0.1",
+                topicName -> true);
         assertThat(send(other).error()).isEqualTo(ErrorCode.UNSUPPORTED_ASSIGNOR);
         assertThat(world.shard(0).store().consumerGroup("g")).isNull();
     }
@@ -291,7 +327,8 @@ class ConsumerProtocolTest {
                                 null,
                                 partitions(ORDERS, 0, 1),
                                 "client",
-                                "/127.0.0.1"),
+                                "/127.0.0.1",
+                                topicName -> true),
                         true)));
         assertThat(response.memberEpoch()).isEqualTo(3);
     }
