@@ -1,5 +1,6 @@
 package io.splashdam.cli;
 
+import io.splashdam.cli.acls.AclsCommand;
 import io.splashdam.cli.apply.ApplyCommand;
 import io.splashdam.cli.backup.BackupCommand;
 import io.splashdam.cli.backup.RestoreCommand;
@@ -12,6 +13,7 @@ import io.splashdam.cli.elect.ElectLeadersCommand;
 import io.splashdam.cli.groups.GroupsCommand;
 import io.splashdam.cli.logdirs.LogDirsCommand;
 import io.splashdam.cli.offsets.OffsetsCommand;
+import io.splashdam.cli.quotas.QuotasCommand;
 import io.splashdam.cli.reassign.ReassignCommand;
 import io.splashdam.cli.records.ConsumeCommand;
 import io.splashdam.cli.records.ProduceCommand;
@@ -84,6 +86,8 @@ final class CommandTree {
         commands.put("groups", GroupsCommand::new);
         commands.put("offsets", OffsetsCommand::new);
         commands.put("configs", ConfigsCommand::new);
+        commands.put("acls", AclsCommand::new);
+        commands.put("quotas", QuotasCommand::new);
         commands.put("delete-records", DeleteRecordsCommand::new);
         commands.put("log-dirs", LogDirsCommand::new);
         commands.put("reassign", ReassignCommand::new);

@@ -16,7 +16,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule commandsDoNotKnowEachOther = slices().matching(
-                    "io.splashdam.cli.(cluster|topics|groups|records|server|offsets|configs|trim|logdirs|completion|doctor|apply|dump|backup|reassign|elect|verify|history)..")
+                    "io.splashdam.cli.(cluster|topics|groups|records|server|offsets|configs|acls|quotas|trim|logdirs|completion|doctor|apply|dump|backup|reassign|elect|verify|history)..")
             .should()
             .notDependOnEachOther();
 

@@ -30,4 +30,9 @@ public final class SettingCatalog {
             return value;
         }
     }
+
+    /** Parses a size such as {@code 10mb}. Returns null if the text is invalid. */
+    public static @Nullable Long bytesOf(String text) {
+        return Unit.BYTES.parse(text);
+    }
 }

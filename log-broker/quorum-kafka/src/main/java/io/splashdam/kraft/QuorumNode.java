@@ -171,6 +171,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private void checkFirstJoin() throws IOException {
         while (true) {
             try {
+                Compatibility.checkAcls(raft.image().get(), config.authorizer());
                 Compatibility.check(raft.image().get(), config.nodeId(), cluster.interBrokerListener());
                 return;
             } catch (JoinRefusedException e) {

@@ -3,8 +3,10 @@ package io.splashdam.kraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.record.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +76,9 @@ class GrowthTest {
     void groupAndOpenTransactionOfASingleNodeSurviveThatNode() throws Exception {
         try (var consumer = consumer();
                 var producer = producer()) {
+            SecurityImage security;
             try (Splashdam single = cluster.startSingleNode()) {
+                security = SecurityFixtures.changeEverything(single.broker());
                 commitEmbedded(single, "embedded");
                 pollUntilReceived(consumer, 1);
                 producer.initTransactions();
@@ -88,6 +92,7 @@ class GrowthTest {
             CompletableFuture.allOf(joinAsync(2), joinAsync(3)).join();
             replicateEverything();
             cluster.stop(1);
+            assertThat(cluster.broker(3).image().security()).isEqualTo(security);
 
             producer.commitTransaction();
             pollUntilReceived(consumer, 2);

@@ -22,6 +22,10 @@ enum EntityType {
     }
 
     static EntityType parse(String word) {
+        if (List.of("users", "clients", "ips").contains(word)) {
+            throw CommandFailure.usage(
+                    "--entity-type " + word + " has other commands", "use `splashdam quotas` or `splashdam users`");
+        }
         List<String> words = Arrays.stream(values()).map(e -> e.word).toList();
         return Arrays.stream(values())
                 .filter(e -> e.word.equals(word))

@@ -1,5 +1,6 @@
 package io.splashdam.kraft.formation;
 
+import io.splashdam.config.AuthorizerConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.failure.FailureText;
 import io.splashdam.kraft.metadata.FeatureLevels;
@@ -38,7 +39,7 @@ public final class Compatibility {
 
     /** Checks the metadata and the groups of a cluster that a broker joins for the first time. */
     public static void check(MetadataImage image, int nodeId, String listener) throws IOException {
-        checkTopicsAndAcls(image);
+        checkTopics(image);
         List<BrokerRegistration> brokers = image.cluster().brokers().values().stream()
                 .filter(broker -> broker.id() != nodeId && !broker.fenced())
                 .toList();
@@ -52,7 +53,7 @@ public final class Compatibility {
         }
     }
 
-    private static void checkTopicsAndAcls(MetadataImage image) throws JoinRefusedException {
+    private static void checkTopics(MetadataImage image) throws JoinRefusedException {
         for (String topic : image.topics().topicsByName().keySet()) {
             var settings = image.configs().configMapForResource(new ConfigResource(ConfigResource.Type.TOPIC, topic));
             if (Boolean.parseBoolean(
@@ -61,9 +62,14 @@ public final class Compatibility {
                         + " but tiered storage is not supported yet: disable it before this broker joins");
             }
         }
-        if (!image.acls().isEmpty()) {
+    }
+
+    /** Checks that a broker which joins for the first time would enforce the ACLs of the cluster. */
+    public static void checkAcls(MetadataImage image, AuthorizerConfig config) throws JoinRefusedException {
+        if (!image.acls().isEmpty() && !config.isEnabled()) {
             throw new JoinRefusedException(
-                    "the cluster has ACLs, which this broker would not enforce: join a cluster without authorization");
+                    "the cluster has ACLs, which this broker would not enforce: set authorizer.class.name="
+                            + AuthorizerConfig.STANDARD);
         }
     }
 

@@ -56,6 +56,7 @@ public final class SingleNodeRecords {
         image.topics().forEach(all::addTopic);
         image.configuredGroups()
                 .forEach(group -> all.addSettings(ConfigResource.Type.GROUP, group, image.groupConfigs(group)));
+        SecurityRecords.of(image.security()).forEach(all::add);
         return all.records;
     }
 

@@ -1,0 +1,114 @@
+package io.splashdam.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.cluster.security.Acl;
+import io.splashdam.cluster.security.AclFilter;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.QuotaChange;
+import io.splashdam.cluster.security.QuotaEntity;
+import io.splashdam.cluster.security.ResourceType;
+import io.splashdam.cluster.security.SaltedPassword;
+import io.splashdam.cluster.security.ScramMechanism;
+import io.splashdam.cluster.security.SecurityImage;
+import io.splashdam.quota.QuotaType;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/** Changes the users, ACLs and quotas of a broker in this process. */
+public final class SecurityFixtures {
+    /** The password of all users. */
+    public static final String PASSWORD = "password-for-tests";
+
+    private static final SaltedPassword SALTED = salted();
+
+    private SecurityFixtures() {}
+
+    private static SaltedPassword salted() {
+        byte[] salt = new byte[16];
+        try {
+            var key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    .generateSecret(new PBEKeySpec(PASSWORD.toCharArray(), salt, 4096, 256));
+            return new SaltedPassword(ScramMechanism.SHA_256, salt, key.getEncoded(), 4096);
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Parses an ACL such as {@code ALLOW alice READ TOPIC orders*}. The cluster needs no name. */
+    public static Acl acl(String text) {
+        String[] words = (text + " " + ResourceType.CLUSTER_NAME).split(" ", -1);
+        boolean isPrefixed = words[4].matches(".+\\*");
+        return new Acl(
+                ResourceType.valueOf(words[3]),
+                isPrefixed ? words[4].replace("*", "") : words[4],
+                isPrefixed,
+                "User:" + words[1],
+                "*",
+                AclOperation.valueOf(words[2]),
+                words[0].equals("ALLOW"));
+    }
+
+    public static void addAcls(Broker broker, String... acls) {
+        assertThat(broker.controller()
+                        .security()
+                        .createAcls(Stream.of(acls).map(SecurityFixtures::acl).toList())
+                        .join())
+                .allMatch(outcome -> outcome.isDone());
+    }
+
+    public static void removeAcls(Broker broker, String user) {
+        byte any = AclFilter.ANY;
+        assertThat(broker.controller()
+                        .security()
+                        .deleteAcls(List.of(new AclFilter(any, null, any, "User:" + user, null, any, any)))
+                        .join()
+                        .get(0)
+                        .acls())
+                .isNotEmpty();
+    }
+
+    public static void addUser(Broker broker, String user) {
+        assertThat(broker.controller()
+                        .security()
+                        .setCredential(user, SALTED)
+                        .join()
+                        .message())
+                .isEmpty();
+    }
+
+    public static void setQuota(Broker broker, QuotaEntity entity, QuotaType type, double value) {
+        assertThat(broker.controller()
+                        .security()
+                        .alterQuotas(new QuotaChange(entity, Map.of(type.key(), value), Set.of()), false)
+                        .join()
+                        .message())
+                .isEmpty();
+    }
+
+    /** Makes each kind of change, and returns the result. None of them affects anonymous clients. */
+    public static SecurityImage changeEverything(Broker broker) {
+        addUser(broker, "carol");
+        addUser(broker, "gone");
+        broker.controller()
+                .security()
+                .deleteCredential("gone", ScramMechanism.SHA_256)
+                .join();
+        addAcls(broker, "ALLOW carol READ TOPIC orders*", "DENY carol ALL GROUP größe", "ALLOW gone ALTER CLUSTER");
+        removeAcls(broker, "gone");
+        setQuota(broker, new QuotaEntity("carol", QuotaEntity.DEFAULT, null), QuotaType.REQUEST, 0.5);
+        SecurityImage image = broker.image().security();
+        assertThat(image.users()).containsKey("carol").doesNotContainKey("gone");
+        assertThat(image.acls())
+                .contains(acl("DENY carol ALL GROUP größe"))
+                .doesNotContain(acl("ALLOW gone ALTER CLUSTER"));
+        assertThat(image.quotas()).hasSize(1);
+        return image;
+    }
+}
