@@ -95,7 +95,7 @@ class BrokerConfigTest {
                         "num.partitions", "0",
                         "ring.slots", "3",
                         "log.retention.mss", "1",
-                        "super.users", "User:a",
+                        "quota.producer.default", "1",
                         "listeners", "SSL://h:1",
                         "log.dirs", "/a,/b"))
                 .isInstanceOfSatisfying(
@@ -106,7 +106,7 @@ class BrokerConfigTest {
                         .containsExactly(
                                 "log.retention.mss",
                                 "num.partitions",
-                                "super.users",
+                                "quota.producer.default",
                                 "log.dirs",
                                 "listeners",
                                 "ring.slots"));
@@ -115,13 +115,11 @@ class BrokerConfigTest {
     @Test
     void settingsForSecurityOrDurabilityAreRejected() {
         for (String key : new String[] {
-            "authorizer.class.name",
-            "super.users",
             "sasl.enabled.mechanisms",
             "ssl.keystore.location",
             "ssl.client.auth",
             "listener.name.external.ssl.keystore.location",
-            "quota.window.num",
+            "client.quota.callback.class",
             "remote.log.storage.manager.class.name",
             "config.providers",
             "principal.builder.class",
@@ -133,7 +131,14 @@ class BrokerConfigTest {
         }
         refused("remote.log.storage.system.enable", "true", "is not supported yet; remove it");
         assertThat(of("remote.log.storage.system.enable", "false").warnings()).hasSize(1);
-        assertThat(of("authorizer.class.name", "").warnings()).hasSize(1);
+    }
+
+    @Test
+    void settingsOfAuthorizationThatWouldNotWorkAreReported() {
+        assertThatThrownBy(() -> of("authorizer.class.name", "com.example.Own"))
+                .hasMessageContaining("plug-ins are not supported");
+        assertThatThrownBy(() -> of("super.users", "admin")).hasMessageContaining("User:admin");
+        assertThat(of("super.users", "User:admin").warnings()).hasSize(1);
     }
 
     @Test

@@ -181,8 +181,8 @@ class KafkaFilesTest {
     void securitySettingsInTheEnvironmentAreRejected() {
         assertThatThrownBy(() -> environment(
                         "KAFKA_LISTENERS", "PLAINTEXT://localhost:9092",
-                        "KAFKA_AUTHORIZER_CLASS_NAME", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"))
-                .hasMessageContaining("(from KAFKA_AUTHORIZER_CLASS_NAME): is not supported yet");
+                        "KAFKA_AUTHORIZER_CLASS_NAME", "com.example.Own"))
+                .hasMessageContaining("(from KAFKA_AUTHORIZER_CLASS_NAME): plug-ins are not supported");
     }
 
     @Test

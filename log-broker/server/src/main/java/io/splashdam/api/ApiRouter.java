@@ -191,7 +191,7 @@ public final class ApiRouter implements FrameHandler {
     }
 
     private RequestThrottle dispatch(Connection connection, Frame frame) {
-        int bytes = frame.bytes().readableBytes();
+        int bytes = frame.sizeBytes();
         ClientSession session = ClientSession.of(connection, context);
         DecodedRequest decodedRequest = decoder.decode(frame);
         if (decodedRequest instanceof DecodedRequest.Produce toProduce) {

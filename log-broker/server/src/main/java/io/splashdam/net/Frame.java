@@ -19,6 +19,11 @@ public final class Frame {
         return bytes;
     }
 
+    /** Returns the number of bytes that have not been read. */
+    public int sizeBytes() {
+        return bytes.readableBytes();
+    }
+
     /** Adds a reference, which must be released by a further call of {@link #release}. */
     public void retain() {
         bytes.retain();

@@ -2,6 +2,10 @@ package io.splashdam.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.access.AuditLog;
+import io.splashdam.access.Authorizer;
+import io.splashdam.access.Caller;
+import io.splashdam.access.Permissions;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
@@ -10,11 +14,14 @@ import io.splashdam.cluster.Membership;
 import io.splashdam.cluster.Node;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.shaded.kafka.common.message.ApiMessageType;
 import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import io.splashdam.shaded.kafka.common.protocol.MessageUtil;
 import io.splashdam.wire.ResponseErrors;
+import java.net.InetAddress;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +74,16 @@ class ClusterResponsesTest {
 
     @Test
     void everyForwardedApiTimesOutWithoutAController() {
-        ForwardedApi forwarded = new ForwardedApi(request -> CompletableFuture.failedFuture(new TimeoutException()));
+        Permissions all = new Authorizer(
+                        BrokerConfig.defaults().authorizer(), () -> null, new AuditLog(InstantSource.system()))
+                .permissionsOf(new Caller(Caller.ANONYMOUS, InetAddress.getLoopbackAddress(), ""));
+        ForwardedApi forwarded =
+                new ForwardedApi((request, caller) -> CompletableFuture.failedFuture(new TimeoutException()));
         for (int key : ForwardedApi.KEYS) {
             ApiMessageType api = ApiMessageType.fromApiKey((short) key);
             for (short version = 0; version <= api.highestSupportedVersion(false); version++) {
                 ApiMessage response = forwarded
-                        .handle(requestOf(api), new RequestContext(version, "", ""))
+                        .handle(requestOf(api), new RequestContext(version, "", "", all, RequestThrottle.NONE))
                         .toCompletableFuture()
                         .join();
 

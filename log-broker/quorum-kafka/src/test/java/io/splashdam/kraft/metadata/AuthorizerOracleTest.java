@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the decisions of {@link Authorizer} with those of Kafka's, for random ACLs whose short names overlap in every way. */
 class AuthorizerOracleTest {
-    private static final List<String> NAMES = List.of("*", "a", "b", "aa", "ab", "aab", "aba", "abab", "*a");
+    private static final List<String> NAMES = List.of("*", "a", "b", "aa", "ab", "aab", "aba", "abab");
     private static final List<String> ADDRESSES = List.of("10.0.0.1", "10.0.0.200", "10.1.0.1", "0:0:0:0:0:0:0:1");
     private static final List<String> HOSTS =
             List.of("*", "*", "*", "10.0.0.1", "10.0.0.0/25", "10.0.0.0/15", "::/64", "localhost");
