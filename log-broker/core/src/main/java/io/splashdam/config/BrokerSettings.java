@@ -621,6 +621,8 @@ final class BrokerSettings {
         }
         AuthenticationSettings.all().forEach(BrokerSettings::add);
         add(TopicSettings.INTERNAL_SEGMENT_BYTES);
+        AuthorizerConfig.SETTINGS.forEach(BrokerSettings::add);
+        QuotaConfig.SETTINGS.forEach(BrokerSettings::add);
         ClusterSettings.all().forEach(BrokerSettings::add);
     }
 

@@ -39,7 +39,8 @@ final class KafkaKeys {
             "security.inter.broker.protocol");
 
     private static final String REMOVE = "is not supported yet; remove it";
-    private static final String TRUST = REMOVE + ", and make sure that only trusted clients can reach this broker";
+    
+    private static final String QUOTAS = "was removed in Kafka 3; use splashdam quotas";
     private static final String ADDRESS = "was removed in Kafka 3; set the address in ";
     private static final String NO_PLUG_INS = "plug-ins are not supported; ";
     private static final String NO_SUCH_SETTING =
@@ -58,9 +59,6 @@ final class KafkaKeys {
      * prefix.
      */
     private static final List<Rule> REFUSED = List.of(
-            new Rule("authorizer.class.name", String::isEmpty, TRUST),
-            new Rule("super.users", String::isEmpty, TRUST),
-            new Rule("allow.everyone.if.no.acl.found", "true"::equals, TRUST),
             new Rule(
                     "principal.builder.class",
                     builtIn("authenticator.DefaultKafkaPrincipalBuilder"),
@@ -98,10 +96,9 @@ final class KafkaKeys {
                     "only settings of TLS and SASL can differ between listeners; write the names of listener and mechanism in lower case"),
             new Rule("delegation.token.secret.key", String::isEmpty, SaslConfig.NO_DELEGATION_TOKENS),
             new Rule("delegation.token.master.key", String::isEmpty, SaslConfig.NO_DELEGATION_TOKENS),
-            new Rule("max.connection.creation.rate", "2147483647"::equals, REMOVE + ", and limit max.connections"),
-            new Rule("max.connections.per.ip.overrides", String::isEmpty, REMOVE + ", and set max.connections.per.ip"),
             new Rule("client.quota.callback.class", String::isEmpty, REMOVE),
-            new Rule("quota.", value -> false, REMOVE),
+            new Rule("quota.producer.default", value -> false, QUOTAS),
+            new Rule("quota.consumer.default", value -> false, QUOTAS),
             new Rule("create.topic.policy.class.name", String::isEmpty, REMOVE),
             new Rule("alter.config.policy.class.name", String::isEmpty, REMOVE),
             new Rule("config.providers", String::isEmpty, REMOVE + ", and set the values directly"),

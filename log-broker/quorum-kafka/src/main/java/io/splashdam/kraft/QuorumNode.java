@@ -191,6 +191,7 @@ var discovery = new Discovery(cluster, directory, clock, waiting, toControllers,
     private void checkFirstJoin() throws IOException {
         while (true) {
             try {
+                Compatibility.checkAcls(raft.image().get(), config.authorizer());
                 Compatibility.check(raft.image().get(), config, toBrokers);
                 return;
             } catch (JoinRefusedException e) {
