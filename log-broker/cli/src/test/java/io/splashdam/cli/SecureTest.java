@@ -34,10 +34,11 @@ class SecureTest {
     @Test
     void commandsNeedTheClientSettings() {
         try (TestBroker broker = start(data)) {
-            assertThat(broker.run("topics --list").err()).contains("requires TLS", "--command-config");
+
             succeeded(broker.withInput("hello\n", "produce --topic lines" + asAdmin));
             assertThat(succeeded(broker.run("consume --topic lines --from-beginning --max-messages 1" + asAdmin)))
                     .isEqualTo("hello\n");
+            assertThat(broker.run("topics --list").err()).contains("requires TLS", "--command-config");
             for (String command : List.of(
                     "topics --describe",
                     "groups --list",
@@ -94,9 +95,9 @@ class SecureTest {
         String backup = directory.resolve("backup").toString();
         try (TestBroker broker = start(data)) {
             succeeded(broker.run("users --add alice" + asAdmin));
-            succeeded(CommandRun.of("backup", "--data", data.toString(), "--to", backup));
+            succeeded(CommandRun.of("backup", "--data", data.toString(), backup));
         }
-        succeeded(CommandRun.of("restore", "--from", backup, "--data", restored.toString()));
+        succeeded(CommandRun.of("restore", backup, "--data", restored.toString()));
 
         assertThatThrownBy(() -> Splashdam.open(restored)).hasMessageContaining("was secured");
         succeeded(CommandRun.of("secure", "--data", restored.toString()));

@@ -164,6 +164,9 @@ class BrokerConfigTest {
         assertThat(differing)
                 .containsOnlyKeys(
                         "node.id",
+                        "sasl.enabled.mechanisms",
+                        "sasl.mechanism.controller.protocol",
+                        "sasl.mechanism.inter.broker.protocol",
                         "broker.session.timeout.ms",
                         "broker.heartbeat.interval.ms",
                         "controller.quorum.election.timeout.ms",

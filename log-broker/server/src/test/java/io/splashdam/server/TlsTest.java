@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.handler.ssl.OpenSslContext;
 import io.splashdam.config.TlsConfig;
 import io.splashdam.net.Leaks;
 import io.splashdam.tls.CertificateAuthority;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +105,19 @@ class TlsTest {
         assertThat(isServed(
                         impostor.issue("CN=Bob,OU=People", List.of(), SecuredBroker.days(-1), SecuredBroker.days(1))))
                 .isFalse();
+    }
+
+    @Test
+    @EnabledOnOs(
+            value = OS.LINUX,
+            architectures = {"amd64", "aarch64"})
+    void boringSslIsUsedWhereItIsShipped() throws Exception {
+        TlsConfig config =
+                secured.start("SSL").broker().config().authentication().tls("SECURE");
+        assertThat(new ReloadingTls("SECURE", config, InstantSource.system())
+                        .current()
+                        .server())
+                .isInstanceOf(OpenSslContext.class);
     }
 
     @Test

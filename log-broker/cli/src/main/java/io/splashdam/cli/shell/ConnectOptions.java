@@ -187,7 +187,7 @@ public final class ConnectOptions {
         try (var socket = new Socket()) {
             socket.connect(target, CONNECT_TIMEOUT_MS);
             if (!clientConfig(Map.of()).containsKey(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
-                    && TlsProbe.isAnsweredWithAlert(socket)) {
+                    && TlsProbe.requiresTls(socket)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "the broker at " + address + " requires TLS",
