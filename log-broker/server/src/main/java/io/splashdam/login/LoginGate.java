@@ -1,5 +1,6 @@
 package io.splashdam.login;
 
+import io.splashdam.tls.TlsFailures;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.splashdam.config.ListenerSecurity;
@@ -83,12 +84,7 @@ final class LoginGate implements SecuredHandler {
 
     @Override
     public void onHandshakeFailed(Connection connection, SSLException cause) {
-        // The message about other protocols may contain the received bytes, and with them a password.
-        audit.failed(
-                connection,
-                TLS,
-                "",
-                cause instanceof NotSslRecordException ? "the client does not use TLS" : FailureText.of(cause));
+        audit.failed(connection, TLS, "", TlsFailures.reasonOf(cause));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.peer;
 
+import io.splashdam.tls.TlsFailures;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -299,7 +300,7 @@ final class PeerConnection {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            fail(String.valueOf(cause.getMessage()));
+            fail(TlsFailures.reasonOf(cause));
         }
     }
 }

@@ -85,7 +85,7 @@ public final class ReloadingTls {
             }
             lastProblem = "";
         } catch (RuntimeException e) {
-            String problem = FailureText.of(e);
+            String problem = e instanceof ConfigException invalid ? invalid.getMessage() : FailureText.of(e);
             if (!problem.equals(lastProblem)) {
                 log.warn(EventLine.of("certificate.rejected")
                         .with("listener", listener)

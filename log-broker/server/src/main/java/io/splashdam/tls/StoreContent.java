@@ -1,5 +1,6 @@
 package io.splashdam.tls;
 
+import java.util.Objects;
 import io.splashdam.config.ConfigException;
 import io.splashdam.config.KeyStoreConfig;
 import io.splashdam.failure.FailureText;
@@ -132,7 +133,7 @@ record StoreContent(KeyStoreConfig config, ByteBuffer bytes) {
     }
 
     private ConfigException unusable(Exception cause) {
-        return config.invalid("cannot be used as " + config.type() + " (" + FailureText.of(cause)
+        return config.invalid("cannot be used as " + config.type() + " (" + Objects.requireNonNullElse(cause.getMessage(), "it is incomplete")
                 + "); check the type, the content and the passwords of the store");
     }
 }
