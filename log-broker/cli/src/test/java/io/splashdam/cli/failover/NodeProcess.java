@@ -3,23 +3,18 @@ package io.splashdam.cli.failover;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.utils.Utils;
 
 /** A node that keeps its id, ports, data directory and log file while its processes come and go. Used by the test's thread. */
 final class NodeProcess {
@@ -54,9 +49,11 @@ final class NodeProcess {
     }
 
     /** Starts a process, without waiting for it: a voter only gets ready together with others. */
-    void launch() throws Exception {
+    void launch(String... javaOptions) throws Exception {
+        List<String> command = product.command(this, cluster);
+        command.addAll(command.indexOf("-cp"), List.of(javaOptions));
         logCharsAtStart = log().length();
-        process = new ProcessBuilder(product.command(this, cluster))
+        process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                 .start();
@@ -122,19 +119,27 @@ final class NodeProcess {
     /** Returns this broker's own view of all topics. Kafka's clients would choose a broker themselves. */
     MetadataResponse metadata() throws IOException {
         MetadataRequest request = MetadataRequest.Builder.allTopics().build();
-        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "test", 1);
-        byte[] bytes = Utils.toArray(request.serializeWithHeader(header));
-        try (Socket socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout(5_000);
-            socket.getOutputStream()
-                    .write(ByteBuffer.allocate(4 + bytes.length)
-                            .putInt(bytes.length)
-                            .put(bytes)
-                            .array());
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            return (MetadataResponse)
-                    AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header);
+        try (var connection = NodeConnection.open(address(), Duration.ofSeconds(5))) {
+            return (MetadataResponse) connection.ask(request.data(), request.version());
         }
+    }
+
+    /** Returns the CPU time that the process has used. */
+    long cpuMs() {
+        return process.info().totalCpuDuration().orElseThrow().toMillis();
+    }
+
+    /** Returns the size of the objects that remain after a full garbage collection. */
+    long liveHeapBytes() throws Exception {
+        String histogram = Product.run(
+                        "",
+                        List.of(
+                                "-m",
+                                "jdk.jcmd/sun.tools.jcmd.JCmd",
+                                String.valueOf(process.pid()),
+                                "GC.class_histogram"))
+                .strip();
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 
     Product product() {
