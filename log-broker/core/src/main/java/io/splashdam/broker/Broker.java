@@ -155,6 +155,7 @@ public final class Broker implements AutoCloseable {
                         () -> config().storage().producerIdExpirationMs())
                 .every(config.storage().retentionCheckIntervalMs(), timer);
         mode.serveBackups(storage, timer);
+        mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane);
     }
 

@@ -4,6 +4,7 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.log.LogDirectoryConfig;
 import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.observe.Metrics;
 import io.splashdam.partition.LeadershipListener;
 import io.splashdam.quorum.LocalQuorum;
 import java.io.IOException;
@@ -66,6 +67,11 @@ final class ClusterNode implements NodeMode {
         toClose.push(replication);
         toClose.push(controlPlane::unsubscribe);
         controlPlane.subscribe(replication);
+    }
+
+    @Override
+    public void addMetrics(Metrics metrics) {
+        Objects.requireNonNull(replication).addMetrics(metrics);
     }
 
     @Override

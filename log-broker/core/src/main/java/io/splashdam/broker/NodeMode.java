@@ -4,6 +4,7 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.controller.Controller;
 import io.splashdam.log.LogDirectoryConfig;
 import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.observe.Metrics;
 import io.splashdam.partition.LeadershipListener;
 import java.io.IOException;
 import java.util.UUID;
@@ -39,6 +40,9 @@ interface NodeMode {
 
     /** Starts to serve the requests of {@code splashdam backup}, if the node supports them. */
     default void serveBackups(LocalStorage storage, ScheduledExecutorService timer) {}
+
+    /** Adds the metrics that only this mode has. */
+    default void addMetrics(Metrics metrics) {}
 
     /** Called when the listeners are open. Blocks until the broker may serve clients. */
     default void awaitReady() {}

@@ -3,6 +3,7 @@ package io.splashdam.broker;
 import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.PartitionImage;
+import io.splashdam.cluster.TopicChanges;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.DynamicBrokerConfig;
@@ -18,6 +19,7 @@ import io.splashdam.partition.Partitions;
 import io.splashdam.ring.Ring;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,9 @@ final class Replicas implements MetadataListener {
     private final TopicMetrics traffic;
     private final BiFunction<PartitionLog, PartitionImage, Partition> opener;
     private ClusterImage published;
+
+    /** Whether the partitions are known to match the published image, so that only changed topics must be visited. */
+    private boolean isUpToDate;
 
     /** Manages the partitions of a single node, which leads all of them. */
     static Replicas ofSingleNode(
@@ -121,14 +126,15 @@ final class Replicas implements MetadataListener {
 
     @Override
     public void onImage(ClusterImage image) throws IOException {
-        ClusterImage before = published;
-        reconfigure(before, image);
+        TopicChanges changes = TopicChanges.between(published, image);
+        Collection<TopicImage> topics = isUpToDate ? changes.changed() : image.topics();
+        List<Partition> affected = isUpToDate ? partitions.of(changes) : partitions.all();
+        isUpToDate = false;
+        reconfigure(changes.changed(), image);
         try {
             // Deletions come first, because a new topic may need the directory of a deleted one.
-            deleteUnassigned(before, image);
-            for (TopicImage topic : image.topics()) {
-                addPartitions(topic, image);
-            }
+            deleteUnassigned(affected, changes.deleted(), image);
+            addPartitions(topics, image);
         } catch (IOException | RuntimeException e) {
             if (image.isCluster()) {
                 // A cluster does not undo the change, and the other partitions depend on the image.
@@ -137,11 +143,27 @@ final class Replicas implements MetadataListener {
             throw e;
         }
         publish(image);
+        isUpToDate = true;
     }
 
     private void publish(ClusterImage image) {
         published = image;
         publisher.accept(image);
+    }
+
+    /** Throws the first failure at the end, so that a log that cannot be created does not delay other topics. */
+    private void addPartitions(Collection<TopicImage> topics, ClusterImage image) throws IOException {
+        IOException first = null;
+        for (TopicImage topic : topics) {
+            try {
+                addPartitions(topic, image);
+            } catch (IOException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
     }
 
     /** Opens the logs of a new topic or of new partitions. If this fails, none of them remains. */
@@ -183,11 +205,12 @@ final class Replicas implements MetadataListener {
         }
     }
 
-    private void deleteUnassigned(ClusterImage before, ClusterImage image) throws IOException {
-        List<TopicImage> deleted = new ArrayList<>(before.topics());
-        deleted.removeIf(topic -> image.topic(topic.id()) != null);
-        deleted.forEach(topic -> publish(published.withoutTopic(topic.id())));
-        List<Partition> unassigned = partitions.all();
+    private void deleteUnassigned(List<Partition> affected, List<TopicImage> deleted, ClusterImage image)
+            throws IOException {
+        if (!deleted.isEmpty()) {
+            publish(published.withoutTopics(deleted.stream().map(TopicImage::id).toList()));
+        }
+        List<Partition> unassigned = new ArrayList<>(affected);
         unassigned.removeIf(each ->
                 assignmentOf(each.log().id(), image) != null && !each.log().isDeleted());
         try {
@@ -220,17 +243,18 @@ final class Replicas implements MetadataListener {
         topicDeleted.accept(topic.name());
     }
 
-    private void reconfigure(ClusterImage before, ClusterImage image) {
+    private void reconfigure(List<TopicImage> topics, ClusterImage image) {
         String node = String.valueOf(image.nodeId());
-        boolean isBrokerChanged = !before.brokerConfigs("").equals(image.brokerConfigs(""))
-                || !before.brokerConfigs(node).equals(image.brokerConfigs(node));
+        boolean isBrokerChanged = !image.hasSameBrokerConfigs(published);
         if (isBrokerChanged) {
             config.update(image.brokerConfigs(""), image.brokerConfigs(node));
         }
         List<TopicImage> changed = new ArrayList<>();
-        for (TopicImage topic : image.topics()) {
-            TopicImage old = before.topic(topic.id());
-            if (old != null && (isBrokerChanged || !old.configs().equals(topic.configs()))) {
+        for (TopicImage topic : topics) {
+            TopicImage old = published.topic(topic.id());
+            if (old != null
+                    && !partitions.of(topic.id()).isEmpty()
+                    && (isBrokerChanged || !old.configs().equals(topic.configs()))) {
                 changed.add(topic);
             }
         }

@@ -1,8 +1,10 @@
 package io.splashdam.broker;
 
+import io.splashdam.broker.metrics.ThrottleMetrics;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.PartitionImage;
+import io.splashdam.cluster.TopicChanges;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.ReplicaSettings;
 import io.splashdam.config.ReplicationConfig;
@@ -13,6 +15,7 @@ import io.splashdam.follower.ReplicaFetcher;
 import io.splashdam.follower.Scheduler;
 import io.splashdam.log.LogCheckpoint;
 import io.splashdam.log.PartitionLog;
+import io.splashdam.observe.Metrics;
 import io.splashdam.partition.LeaderServices;
 import io.splashdam.partition.Leadership;
 import io.splashdam.partition.LeadershipListener;
@@ -20,6 +23,8 @@ import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
 import io.splashdam.replication.IsrChannel;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +68,9 @@ final class Replication implements MetadataListener, AutoCloseable {
     private long checkpointedMs;
     private boolean isClosed;
     private boolean hasFailed;
+
+    /** Whether all roles are known to match the image, so that only changed topics must be visited. */
+    private boolean isUpToDate;
 
     /**
      * Internal topics have fetchers of their own. Commits then do not wait for large responses, and the fetches of other topics
@@ -126,22 +134,34 @@ final class Replication implements MetadataListener, AutoCloseable {
         }
         ClusterImage before = image;
         image = next;
-        closeOutdated();
+        TopicChanges changes = TopicChanges.between(before, next);
+        boolean isIncremental = isUpToDate && !hasFailed && isRegistered();
+        isUpToDate = false;
+        closeOutdated(isIncremental ? partitions.of(changes) : partitions.all());
         try {
             replicas.onImage(next);
         } finally {
-            closeOutdated();
-            assignRoles();
+            closeOutdated(isIncremental ? partitions.of(changes) : partitions.all());
+            assignRoles(isIncremental ? changes.changed() : next.topics());
             StateChangeLog.write(before, next);
         }
+        isUpToDate = true;
+    }
+
+    /** Adds the metrics of replication. */
+    void addMetrics(Metrics metrics) {
+        metrics.add(new ThrottleMetrics(throttles.leader(), throttles.follower()));
+    }
+
+    private boolean isRegistered() {
+        BrokerImage self = image.broker(image.nodeId());
+        return self != null && self.epoch() == brokerEpoch;
     }
 
     /** Returns the state of a replica, or null if this process must neither lead nor follow it. */
     private @Nullable PartitionImage stateOf(Partition partition) {
-        BrokerImage self = image.broker(image.nodeId());
-        boolean isRegistered = self != null && self.epoch() == brokerEpoch;
         if (isClosed
-                || !isRegistered
+                || !isRegistered()
                 || partition.log().isDeleted()
                 || partition.log().isFailed()) {
             return null;
@@ -150,8 +170,8 @@ final class Replication implements MetadataListener, AutoCloseable {
         return state == null || state.replicas().contains(image.nodeId()) ? state : MOVED_AWAY;
     }
 
-    private void closeOutdated() {
-        List<Partition> outdated = partitions.all();
+    private void closeOutdated(List<Partition> candidates) {
+        List<Partition> outdated = new ArrayList<>(candidates);
         outdated.removeIf(each -> {
             PartitionImage state = stateOf(each);
             return each.isClosed() || (state != null && state.leaderEpoch() == each.leaderEpoch());
@@ -168,8 +188,8 @@ final class Replication implements MetadataListener, AutoCloseable {
         }
     }
 
-    private void assignRoles() {
-        for (TopicImage topic : image.topics()) {
+    private void assignRoles(Collection<TopicImage> topics) {
+        for (TopicImage topic : topics) {
             ReplicaSettings settings = ReplicaSettings.of(storage.config().current(), topic.configs());
             for (Partition each : partitions.of(topic.id())) {
                 assignRole(each, settings);
@@ -193,7 +213,6 @@ final class Replication implements MetadataListener, AutoCloseable {
             }
         } else if (state.leader() == image.nodeId()) {
             Partition leader = Partition.leader(current.log(), state, minIsr, current.committed(), leaderServices);
-            leader.setTrafficListener(storage.traffic().of(leader.topic()));
             update(leader, state, settings);
             partitions.put(leader);
             listeners.leadership().onElected(leader);
@@ -203,6 +222,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     }
 
     private void update(Partition replica, PartitionImage state, ReplicaSettings settings) {
+        replica.setTrafficListener(storage.traffic().of(replica.topic()));
         replica.update(state.isr().contains(image.nodeId()), throttles.select(replica, settings));
     }
 
@@ -292,7 +312,7 @@ final class Replication implements MetadataListener, AutoCloseable {
     public synchronized void close() {
         if (!isClosed) {
             isClosed = true;
-            closeOutdated();
+            closeOutdated(partitions.all());
             checkpoint.write(partitions.all());
         }
     }

@@ -200,23 +200,30 @@ public final class ClusterImage {
 
     /** Returns a copy without the topic. Its id is marked as deleted. */
     public ClusterImage withoutTopic(UUID id) {
-        TopicImage topic = existing(id);
+        return withoutTopics(List.of(id));
+    }
+
+    /** Returns a copy without some existing topics. Their ids are marked as deleted. */
+    public ClusterImage withoutTopics(List<UUID> topicIds) {
         Map<String, TopicImage> names = new HashMap<>(byName);
         Map<UUID, TopicImage> ids = new HashMap<>(byId);
-        names.remove(topic.name());
-        ids.remove(id);
+        Set<UUID> removed = new HashSet<>(deleted);
+        for (UUID id : topicIds) {
+            names.remove(existing(id).name());
+            ids.remove(id);
+            removed.add(id);
+        }
         return new ClusterImage(
-                        clusterId,
-                        nodeId,
-                        startCount,
-                        Map.copyOf(names),
-                        Map.copyOf(ids),
-                        deleted,
-                        brokerConfigs,
-                        groupConfigs,
-                        features,
-                        membership)
-                .withDeletedTopic(id);
+                clusterId,
+                nodeId,
+                startCount,
+                Map.copyOf(names),
+                Map.copyOf(ids),
+                Set.copyOf(removed),
+                brokerConfigs,
+                groupConfigs,
+                features,
+                membership);
     }
 
     /** Returns a copy in which the id is marked as that of a deleted topic. */
@@ -263,6 +270,13 @@ public final class ClusterImage {
                 groupConfigs,
                 features,
                 membership);
+    }
+
+    /** Returns whether this node has the same dynamic settings in another image. */
+    public boolean hasSameBrokerConfigs(ClusterImage other) {
+        String node = String.valueOf(nodeId);
+        return brokerConfigs("").equals(other.brokerConfigs(""))
+                && brokerConfigs(node).equals(other.brokerConfigs(node));
     }
 
     /** Returns the ids of the brokers with dynamic settings. An empty string stands for all brokers. */

@@ -392,7 +392,9 @@ public final class Partition {
         } else if (!isReplicated) {
             watermarks.advanceTo(batches.nextOffset());
         }
-        traffic.onAppended(batches.nextOffset() - batches.baseOffset(), batches.bytes());
+        if (isLeader()) {
+            traffic.onAppended(batches.nextOffset() - batches.baseOffset(), batches.bytes());
+        }
     }
 
     /** Returns the offset up to which the log is as durable as the topic requires. */

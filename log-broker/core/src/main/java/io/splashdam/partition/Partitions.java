@@ -1,5 +1,6 @@
 package io.splashdam.partition;
 
+import io.splashdam.cluster.TopicChanges;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,14 @@ public final class Partitions {
         List<Partition> replicas =
                 new ArrayList<>(byTopic.getOrDefault(topicId, Map.of()).values());
         replicas.sort(Comparator.comparingInt(Partition::number));
+        return replicas;
+    }
+
+    /** Returns a new list with the replicas of the changed and the deleted topics. */
+    public List<Partition> of(TopicChanges changes) {
+        List<Partition> replicas = new ArrayList<>();
+        changes.changed().forEach(topic -> replicas.addAll(of(topic.id())));
+        changes.deleted().forEach(topic -> replicas.addAll(of(topic.id())));
         return replicas;
     }
 

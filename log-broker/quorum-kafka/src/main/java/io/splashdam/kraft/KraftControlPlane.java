@@ -62,6 +62,7 @@ final class KraftControlPlane implements ControlPlane {
     private final ReplicaDurability durability;
     private final ProducerIds producerIds = new ProducerIds(this::allocateProducerIds);
     private volatile @Nullable Session session;
+    private volatile Runnable onImageApplied = () -> {};
 
     /** Guarded by this object, because any thread may stop the broker. */
     private @Nullable CompletableFuture<Void> shutdown;
@@ -137,7 +138,9 @@ final class KraftControlPlane implements ControlPlane {
 
     @Override
     public Controller controller(Supplier<ClusterImage> published) {
-        return new ForwardingController(this::forward, published, producerIds::next);
+        var controller = new ForwardingController(this::forward, published, producerIds::next);
+        onImageApplied = controller::onImageApplied;
+        return controller;
     }
 
     private CompletableFuture<ApiMessage> allocateProducerIds() {
@@ -152,7 +155,11 @@ final class KraftControlPlane implements ControlPlane {
         MetadataListener recording = image -> {
             node.directory().markRecovered();
             previousEpoch.markDurability(durability.isAllForced(image));
-            listener.onImage(image);
+            try {
+                listener.onImage(image);
+            } finally {
+                onImageApplied.run();
+            }
         };
         session().images().subscribe(recording, session().heartbeats()::sendNow);
     }

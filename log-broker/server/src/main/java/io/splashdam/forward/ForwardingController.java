@@ -65,6 +65,11 @@ public final class ForwardingController implements Controller {
         this.nextProducerId = nextProducerId;
     }
 
+    /** Must be called after the broker has applied an image. Completes the changes that it contains, on this thread. */
+    public void onImageApplied() {
+        published.onChanged();
+    }
+
     @Override
     public long committedChanges() {
         return Objects.requireNonNull(published.current().membership()).metadataOffset() + 1;

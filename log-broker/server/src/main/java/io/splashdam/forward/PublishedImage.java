@@ -2,8 +2,9 @@ package io.splashdam.forward;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.controller.Controller.Outcome;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -13,10 +14,8 @@ final class PublishedImage {
     /** The maximum wait for a committed change. It may never appear, because a later change can overwrite it. */
     private static final long MAX_WAIT_MS = 5_000;
 
-    private static final Executor NEXT_CHECK =
-            CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Runnable::run);
-
     private final Supplier<ClusterImage> published;
+    private final Map<CompletableFuture<ClusterImage>, Predicate<ClusterImage>> waiting = new ConcurrentHashMap<>();
 
     PublishedImage(Supplier<ClusterImage> published) {
         this.published = published;
@@ -40,23 +39,32 @@ final class PublishedImage {
 
     /** Returns the first image that meets the condition, or the current one after {@link #MAX_WAIT_MS}. */
     CompletableFuture<ClusterImage> await(Predicate<ClusterImage> condition) {
-        return await(condition, deadlineIn(MAX_WAIT_MS));
+        CompletableFuture<Boolean> deadline = deadlineIn(MAX_WAIT_MS);
+        // A pending deadline would keep the image in memory.
+        return await(condition, deadline).whenComplete((image, failure) -> deadline.complete(true));
     }
 
     /** Returns the first image that meets the condition, or the current one when the deadline has passed. */
     CompletableFuture<ClusterImage> await(Predicate<ClusterImage> condition, CompletableFuture<?> deadline) {
         CompletableFuture<ClusterImage> result = new CompletableFuture<>();
-        check(condition, deadline, result);
+        waiting.put(result, condition);
+        check(result, condition);
+        if (!result.isDone()) {
+            var unused = deadline.thenRun(() -> check(result, image -> true));
+        }
         return result;
     }
 
-    private void check(
-            Predicate<ClusterImage> condition, CompletableFuture<?> deadline, CompletableFuture<ClusterImage> result) {
+    /** Completes the waits whose condition the current image meets. */
+    void onChanged() {
+        waiting.forEach(this::check);
+    }
+
+    private void check(CompletableFuture<ClusterImage> result, Predicate<ClusterImage> condition) {
         ClusterImage image = published.get();
-        if (deadline.isDone() || condition.test(image)) {
+        if (condition.test(image)) {
+            waiting.remove(result);
             result.complete(image);
-        } else {
-            NEXT_CHECK.execute(() -> check(condition, deadline, result));
         }
     }
 }

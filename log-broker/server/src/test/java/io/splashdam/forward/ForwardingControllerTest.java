@@ -44,6 +44,8 @@ class ForwardingControllerTest {
     private final BlockingQueue<ByteBuffer> requests = new LinkedBlockingQueue<>();
     private final CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
     private volatile ClusterImage image = cluster(3, 3);
+    private final ForwardingController controller =
+            new ForwardingController(this::receive, () -> image, CompletableFuture::new);
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "2, 1, 2", "3, 3, 3", "4, 5, 3"})
@@ -62,6 +64,7 @@ class ForwardingControllerTest {
         assertThat(topics(Map.of()).findOrCreateOffsets()).isNotDone();
         assertThat(requests).isEmpty();
         image = cluster(3, 3);
+        controller.onImageApplied();
 
         assertThat(requestedTopic().replicationFactor()).isEqualTo((short) 3);
     }
@@ -87,6 +90,7 @@ class ForwardingControllerTest {
         assertThat(creation).isNotDone();
 
         image = image.withTopic(new TopicImage(new UUID(7, 7), "t", 1, Map.of(), 0));
+        controller.onImageApplied();
 
         assertThat(creation.get().topic()).isSameAs(image.topic("t"));
     }
@@ -118,7 +122,6 @@ class ForwardingControllerTest {
     }
 
     private Topics topics(Map<String, String> settings) {
-        var controller = new ForwardingController(this::receive, () -> image, CompletableFuture::new);
         return new Topics(controller, new DynamicBrokerConfig(BrokerConfig.of(settings)), () -> image);
     }
 

@@ -34,6 +34,7 @@ public final class ImageFeed implements AutoCloseable {
     private final ImageConverter converter;
     private @Nullable ClusterImage applied;
     private String lastFailure = "";
+    private boolean isRetryPending;
     private volatile long appliedOffset = -1;
 
     /** Creates the feed of a registered broker. */
@@ -63,13 +64,24 @@ public final class ImageFeed implements AutoCloseable {
      * @param reportOffset is called when the controller waits for {@link #appliedOffset} to let a broker shut down
      */
     public void subscribe(MetadataListener listener, Runnable reportOffset) {
-        raft.image().addListener(() -> schedule(0, listener, reportOffset));
-        schedule(0, listener, reportOffset);
+        raft.image().addListener(() -> schedule(listener, reportOffset));
+        schedule(listener, reportOffset);
     }
 
-    private void schedule(long delayMs, MetadataListener listener, Runnable reportOffset) {
+    private void schedule(MetadataListener listener, Runnable reportOffset) {
         if (isPending.compareAndSet(false, true)) {
-            thread.after(delayMs, () -> deliver(listener, reportOffset));
+            thread.execute(() -> deliver(listener, reportOffset));
+        }
+    }
+
+    /** Newer images do not wait for the retry, because they may elect the leaders of other partitions. */
+    private void retryLater(MetadataListener listener, Runnable reportOffset) {
+        if (!isRetryPending) {
+            isRetryPending = true;
+            thread.after(RETRY_MS, () -> {
+                isRetryPending = false;
+                schedule(listener, reportOffset);
+            });
         }
     }
 
@@ -83,7 +95,7 @@ public final class ImageFeed implements AutoCloseable {
             return;
         }
         if (!apply(image, listener)) {
-            schedule(RETRY_MS, listener, reportOffset);
+            retryLater(listener, reportOffset);
             return;
         }
         appliedOffset = image.offset();

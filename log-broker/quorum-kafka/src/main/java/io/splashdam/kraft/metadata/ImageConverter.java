@@ -17,6 +17,7 @@ import io.splashdam.shaded.kafka.metadata.Replicas;
 import io.splashdam.shaded.kafka.server.common.Feature;
 import io.splashdam.shaded.kafka.server.common.KRaftVersion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -83,25 +84,27 @@ public final class ImageConverter {
 
     private TopicImage topic(io.splashdam.shaded.kafka.image.TopicImage topic) {
         UUID id = new UUID(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
-        Map<String, String> configs = settings.ofTopic(topic.name());
         TopicImage before = result.topic(id);
-        if (before != null && topic.equals(source.topics().getTopic(topic.id())) && configs.equals(before.configs())) {
+        var old = source.topics().getTopic(topic.id());
+        Map<String, String> configs = settings.ofTopic(topic.name());
+        if (before != null && topic.equals(old) && configs.equals(before.configs())) {
             return before;
         }
-        List<PartitionImage> partitions = new ArrayList<>();
+        List<PartitionImage> partitions = new ArrayList<>(topic.partitions().size());
         for (int number = 0; number < topic.partitions().size(); number++) {
             PartitionRegistration partition =
                     Objects.requireNonNull(topic.partitions().get(number));
-            boolean isUnchanged = partition == source.topics().getPartition(topic.id(), number);
+            boolean isUnchanged = old != null && partition == old.partitions().get(number);
             partitions.add(before != null && isUnchanged ? before.assignment().get(number) : partition(partition));
         }
         return new TopicImage(id, topic.name(), configs, partitions);
     }
 
     private static PartitionImage partition(PartitionRegistration partition) {
+        List<Integer> replicas = list(partition.replicas);
         return new PartitionImage(
-                list(partition.replicas),
-                list(partition.isr),
+                replicas,
+                Arrays.equals(partition.isr, partition.replicas) ? replicas : list(partition.isr),
                 partition.leader,
                 partition.leaderEpoch,
                 partition.partitionEpoch,
