@@ -43,7 +43,7 @@ class ArchitectureTest {
             Set.of("coordinator", "coordinator.assignor", "quorum", "follower"),
             Set.of("ring"),
             Set.of("partition", "config"),
-            Set.of("log.directory", "replication"),
+            Set.of("log.directory", "replication", "history"),
             Set.of("log.cleaner", "log.recovery"),
             Set.of("log.journal"),
             Set.of("log"),

@@ -24,6 +24,7 @@ class CompletionTest {
 
         assertThat(completed(script, "delete-")).containsExactly("delete-records");
         assertThat(completed(script, "pe")).containsExactly("perf");
+        assertThat(completed(script, "reassign", "--aw")).containsExactly("--away-from");
         assertThat(completed(script, "topics", "--part")).containsExactly("--partitions");
     }
 

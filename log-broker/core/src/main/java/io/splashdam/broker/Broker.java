@@ -90,7 +90,9 @@ public final class Broker implements AutoCloseable {
             @Nullable ControlPlane controlPlane,
             Deque<AutoCloseable> toClose)
             throws IOException {
-        mode = controlPlane == null ? new SingleNode(random, toClose) : new ClusterNode(config, controlPlane, toClose);
+        mode = controlPlane == null
+                ? new SingleNode(random, toClose)
+                : new ClusterNode(config, controlPlane, clock, toClose);
         this.config = new DynamicBrokerConfig(config);
         this.clock = clock;
         this.toClose = toClose;

@@ -2,12 +2,14 @@ package io.splashdam.broker;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
+import io.splashdam.history.HistoryFiles;
 import io.splashdam.log.LogDirectoryConfig;
 import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.observe.Metrics;
 import io.splashdam.partition.LeadershipListener;
 import io.splashdam.quorum.LocalQuorum;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -22,15 +24,17 @@ final class ClusterNode implements NodeMode {
 
     private final BrokerConfig config;
     private final ControlPlane controlPlane;
+    private final InstantSource clock;
     private final Deque<AutoCloseable> toClose;
     private @Nullable LogDirectory directory;
     private @Nullable Peers peers;
     private @Nullable Replication replication;
 
     /** Takes ownership of the control plane, which is closed after all other components. */
-    ClusterNode(BrokerConfig config, ControlPlane controlPlane, Deque<AutoCloseable> toClose) {
+    ClusterNode(BrokerConfig config, ControlPlane controlPlane, InstantSource clock, Deque<AutoCloseable> toClose) {
         this.config = config;
         this.controlPlane = controlPlane;
+        this.clock = clock;
         this.toClose = toClose;
         toClose.push(controlPlane);
         toClose.push(this::markIfClean);
@@ -62,7 +66,13 @@ final class ClusterNode implements NodeMode {
             throws IOException {
         ReplicationThread thread = new ReplicationThread();
         toClose.push(thread::stop);
-        var listeners = new Replication.Listeners(publisher, topicDeleted, leadership, this::leave);
+        var history = new HistoryFiles(
+                storage.directory().disk(),
+                clock,
+                config.nodeId(),
+                Objects.requireNonNull(config.cluster()).stateChangeLogBytes());
+        var listeners = new Replication.Listeners(
+                publisher, topicDeleted, leadership, this::leave, new StateChangeLog(history::append));
         replication = new Replication(storage, image, controlPlane, Objects.requireNonNull(peers), thread, listeners);
         toClose.push(replication);
         toClose.push(controlPlane::unsubscribe);

@@ -88,7 +88,8 @@ final class Replication implements MetadataListener, AutoCloseable {
             Consumer<ClusterImage> publisher,
             Consumer<String> topicDeleted,
             LeadershipListener leadership,
-            Runnable storageFailed) {}
+            Runnable storageFailed,
+            StateChangeLog stateChanges) {}
 
     /** @param registered contains the registration of this process; the directory has been recovered for it */
     Replication(
@@ -143,7 +144,7 @@ final class Replication implements MetadataListener, AutoCloseable {
         } finally {
             closeOutdated(isIncremental ? partitions.of(changes) : partitions.all());
             assignRoles(isIncremental ? changes.changed() : next.topics());
-            StateChangeLog.write(before, next);
+            listeners.stateChanges().write(before, next);
         }
         isUpToDate = true;
     }
@@ -264,7 +265,7 @@ final class Replication implements MetadataListener, AutoCloseable {
         for (LogAdjustment each : due) {
             PartitionImage state = stateOf(each.partition());
             if (state != null) {
-                StateChangeLog.write(each);
+                listeners.stateChanges().write(each, image);
                 TopicImage topic =
                         Objects.requireNonNull(image.topic(each.partition().topicId()));
                 follow(

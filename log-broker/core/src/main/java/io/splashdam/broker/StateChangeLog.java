@@ -1,63 +1,74 @@
 package io.splashdam.broker;
 
 import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
 import io.splashdam.follower.LogAdjustment;
+import io.splashdam.history.StateChange;
+import io.splashdam.history.StateChange.Kind;
+import io.splashdam.log.PartitionMetadata;
 import io.splashdam.observe.EventLine;
 import io.splashdam.partition.Partition;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the changes of this broker's replicas, one line for each. */
+/** Writes the changes of this broker's replicas to its history and to the logger. Called under the lock of {@link Replication}. */
 final class StateChangeLog {
     private static final Logger log = LoggerFactory.getLogger(StateChangeLog.class);
 
-    private StateChangeLog() {}
+    /** The logger makes a system call for each line, and thousands of partitions change when a broker fails. */
+    private static final int MAX_LINES_PER_IMAGE = 100;
 
-    /** Logs the existing partitions whose leader, replicas or ISR differ between two images. */
-    static void write(ClusterImage before, ClusterImage after) {
-        for (TopicImage topic : after.topics()) {
-            TopicImage old = before.topic(topic.id());
-            for (int number = 0; old != null && number < old.partitions(); number++) {
-                PartitionImage from = before.partition(old, number);
-                PartitionImage to = after.partition(topic, number);
-                if (from.partitionEpoch() != to.partitionEpoch()
-                        && (from.replicas().contains(after.nodeId())
-                                || to.replicas().contains(after.nodeId()))) {
-                    log.info(EventLine.of("partition.changed")
-                            .with("partition", topic.name() + "-" + number)
-                            .with("leader", to.leader())
-                            .with("leader.epoch", to.leaderEpoch())
-                            .with("partition.epoch", to.partitionEpoch())
-                            .with("replicas", ids(to.replicas()))
-                            .with("isr", ids(to.isr()))
-                            .toString());
-                }
-            }
-        }
+    private final ObjLongConsumer<List<StateChange>> history;
+
+    /** @param history receives changes with the offset of the metadata */
+    StateChangeLog(ObjLongConsumer<List<StateChange>> history) {
+        this.history = history;
     }
 
-    private static String ids(List<Integer> brokers) {
-        return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+    void write(ClusterImage before, ClusterImage after) {
+        List<StateChange> changes = ImageHistory.between(before, after);
+        append(changes, after);
+        List<StateChange> partitions = changes.stream()
+                .filter(change -> change.kind() == Kind.PARTITION_CHANGED)
+                .toList();
+        partitions.stream()
+                .limit(MAX_LINES_PER_IMAGE)
+                .forEach(change -> log.info(
+                        "{} {}",
+                        EventLine.of("partition.changed").with("partition", change.subject()),
+                        change.details()));
+        if (partitions.size() > MAX_LINES_PER_IMAGE) {
+            log.info(EventLine.of("partitions.changed")
+                    .with("count", partitions.size())
+                    .toString());
+        }
     }
 
     /** Logs a finished truncation. It removes committed records only after an unclean leader election. */
-    static void write(LogAdjustment done) {
+    void write(LogAdjustment done, ClusterImage image) {
         Partition closed = done.partition();
-        EventLine line = EventLine.of("replica.truncated")
-                .with("partition", closed)
-                .with("leader.epoch", closed.leaderEpoch())
-                .with("from", closed.flushedEnd())
-                .with("to", closed.endOffset())
-                .with("log.start", closed.startOffset());
-        if (done.kind() == LogAdjustment.Kind.TRUNCATE && closed.endOffset() < closed.highWatermark()) {
-            log.warn(line.with("lost.committed.offsets", closed.highWatermark() - closed.endOffset())
-                    .toString());
+        long lost = done.kind() == LogAdjustment.Kind.TRUNCATE ? closed.highWatermark() - closed.endOffset() : 0;
+        String details =
+                "leader.epoch=" + closed.leaderEpoch() + " from=" + closed.flushedEnd() + " to=" + closed.endOffset()
+                        + " log.start=" + closed.startOffset() + (lost > 0 ? " lost.committed.offsets=" + lost : "");
+        EventLine line = EventLine.of("replica.truncated").with("partition", closed);
+        if (lost > 0) {
+            log.warn("{} {}", line, details);
         } else {
-            log.info(line.toString());
+            log.info("{} {}", line, details);
         }
+        append(
+                List.of(new StateChange(
+                        Kind.REPLICA_TRUNCATED,
+                        closed.toString(),
+                        PartitionMetadata.encode(closed.topicId()),
+                        details)),
+                image);
+    }
+
+    private void append(List<StateChange> changes, ClusterImage image) {
+        history.accept(changes, Objects.requireNonNull(image.membership()).metadataOffset());
     }
 }

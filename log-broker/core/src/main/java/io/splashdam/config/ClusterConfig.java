@@ -169,6 +169,16 @@ public final class ClusterConfig {
         return settings.bool(ClusterSettings.CONTROLLED_SHUTDOWN);
     }
 
+    /** Returns {@code state.change.log.bytes}. */
+    public long stateChangeLogBytes() {
+        return settings.int64(ClusterSettings.STATE_CHANGE_LOG_BYTES);
+    }
+
+    /** Returns {@code leader.imbalance.per.broker.percentage}. */
+    public int leaderImbalancePercentage() {
+        return settings.int32(ClusterSettings.LEADER_IMBALANCE_PERCENTAGE);
+    }
+
     /** Returns the interval of the elections of preferred leaders, or nothing if they are disabled. */
     public OptionalLong leaderImbalanceCheckIntervalNs() {
         return settings.bool(ClusterSettings.AUTO_LEADER_REBALANCE)

@@ -67,6 +67,23 @@ final class ClusterSettings {
             "By default, a consumer reads from an in-sync replica whose broker.rack equals its client.rack. With an"
                     + " empty value, it reads from the leader (Kafka's default). Other classes are not supported.");
 
+    static final Setting LEADER_IMBALANCE_PERCENTAGE = Setting.int32(
+            "leader.imbalance.per.broker.percentage",
+            NONE,
+            "0",
+            0,
+            100,
+            "A broker gets its leaderships back if others lead more than this percentage of the partitions"
+                    + " whose first replica it is (Kafka had this setting with ZooKeeper).");
+    static final Setting STATE_CHANGE_LOG_BYTES = Setting.int64(
+            "state.change.log.bytes",
+            BYTES,
+            "32mb",
+            2 << 20,
+            NO_LIMIT,
+            "The maximum size of the history that a broker of a cluster keeps for `splashdam state-changes`."
+                    + " A change takes about 150 bytes.");
+
     /** The settings that are passed to Kafka's Raft client and its log as they are. */
     static final List<Setting> RAFT = List.of(
             Setting.int32(
@@ -161,7 +178,9 @@ final class ClusterSettings {
                 HEARTBEAT_INTERVAL_MS,
                 CONTROLLED_SHUTDOWN,
                 AUTO_LEADER_REBALANCE,
-                LEADER_IMBALANCE_CHECK_SECONDS);
+                LEADER_IMBALANCE_CHECK_SECONDS,
+                LEADER_IMBALANCE_PERCENTAGE,
+                STATE_CHANGE_LOG_BYTES);
         return all;
     }
 

@@ -36,7 +36,8 @@ public final class SimulatedReplication {
                 coordinators,
                 () -> {
                     throw new AssertionError("Expected no log to fail", directory.failure());
-                });
+                },
+                new StateChangeLog((changes, metadataOffset) -> {}));
         replication = new Replication(
                 storage, broker.image().get(), ports.controller(), ports.peers(), ports.scheduler(), listeners);
         maintenance =

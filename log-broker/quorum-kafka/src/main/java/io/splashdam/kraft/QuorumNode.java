@@ -13,6 +13,7 @@ import io.splashdam.kraft.controller.ControllerApis;
 import io.splashdam.kraft.controller.ControllerListener;
 import io.splashdam.kraft.controller.Controllers;
 import io.splashdam.kraft.controller.FailureDetector;
+import io.splashdam.kraft.controller.LeaderBalancer;
 import io.splashdam.kraft.controller.SelfRegistration;
 import io.splashdam.kraft.controller.VoterAdmission;
 import io.splashdam.kraft.formation.Compatibility;
@@ -140,6 +141,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
                 raft,
                 controller,
                 components.add(new FailureDetector(config.nodeId(), controller, raft.image()))));
+        components.add(new LeaderBalancer(cluster, controller, raft.image()));
         new SelfRegistration(
                         config.nodeId(),
                         own.advertised(),

@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>There is one log directory. A broker that stores its data in memory calls it {@code memory}. The journal is not
  * counted, because it does not belong to any partition.
+ *
+ * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}).
  */
 final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
@@ -43,6 +45,10 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeLogDirsRequestData request, RequestContext requestContext) {
+        var page = context.controlPlane() == null ? null : StateChangePages.respond(request, context);
+        if (page != null) {
+            return page;
+        }
         DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(name());
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         response.results().add(result);

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PartitionState(
         String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr, List<Integer> elr) {
-    static PartitionState of(String topic, TopicPartitionInfo partition) {
+    /** Converts the description of the admin client. */
+    public static PartitionState of(String topic, TopicPartitionInfo partition) {
         Node leader = partition.leader();
         return new PartitionState(
                 topic,

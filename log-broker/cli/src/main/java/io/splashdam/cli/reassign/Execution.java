@@ -6,8 +6,9 @@ import io.splashdam.cli.shell.CommandFailure;
 import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.KafkaFailures;
 import io.splashdam.cli.shell.Polling;
+import io.splashdam.cli.shell.Progress;
+import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.Words;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,17 +26,16 @@ final class Execution {
             "`splashdam reassign --verify --wait` waits for the end and removes throttles, and --cancel reverts unfinished moves";
 
     private static final long POLL_MS = 250;
-    private static final int POLLS_PER_PROGRESS_LINE = 8;
 
     private final ClusterReader cluster;
     private final Polling polling;
-    private final PrintStream err;
+    private final Terminal terminal;
     private final Throttle throttle;
 
-    Execution(ClusterReader cluster, Polling polling, PrintStream err) {
+    Execution(ClusterReader cluster, Polling polling, Terminal terminal) {
         this.cluster = cluster;
         this.polling = polling;
-        this.err = err;
+        this.terminal = terminal;
         throttle = new Throttle(cluster);
     }
 
@@ -45,7 +45,7 @@ final class Execution {
 
     void removeThrottles(Predicate<TopicPartition> isSelected) {
         if (polling.get(() -> throttle.release(isSelected))) {
-            err.println("removed the throttles of the reassignments that have ended");
+            terminal.err().println("removed the throttles of the reassignments that have ended");
         }
     }
 
@@ -73,16 +73,15 @@ final class Execution {
 
     /** Blocks until none of the partitions is being reassigned, and prints the progress. */
     void await(List<Move> moves) {
-        for (long polls = 1; ; polls++) {
+        var progress = new Progress(terminal);
+        while (true) {
             Set<TopicPartition> running = polling.get(cluster::reassignments).keySet();
             List<Move> left =
                     moves.stream().filter(move -> running.contains(move.id())).toList();
             if (left.isEmpty()) {
                 return;
             }
-            if (polls % POLLS_PER_PROGRESS_LINE == 0) {
-                printProgress(moves.size(), left);
-            }
+            progress.print(() -> progressLine(moves.size(), left));
             if (!polling.pause(POLL_MS)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -92,7 +91,7 @@ final class Execution {
         }
     }
 
-    private void printProgress(int total, List<Move> left) {
+    private String progressLine(int total, List<Move> left) {
         List<Integer> online = polling.get(cluster::onlineBrokers);
         ReplicaSizes sizes = cluster.sizes(online);
         long bytes = left.stream()
@@ -103,9 +102,8 @@ final class Execution {
                 .filter(id -> !online.contains(id))
                 .distinct()
                 .toList();
-        err.println(
-                (total - left.size()) + " of " + Words.count(total, "partition") + " complete, " + Words.bytes(bytes)
-                        + " left to copy" + (down.isEmpty() ? "" : "; waiting for the fenced brokers " + down));
+        return (total - left.size()) + " of " + Words.count(total, "partition") + " complete, " + Words.bytes(bytes)
+                + " left to copy" + (down.isEmpty() ? "" : "; waiting for the fenced brokers " + down);
     }
 
     /** The controller keeps a leader that remains a replica. A partition whose election fails keeps its leader too. */

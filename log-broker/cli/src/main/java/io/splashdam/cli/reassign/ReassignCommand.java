@@ -82,7 +82,7 @@ public final class ReassignCommand implements Callable<Integer> {
             if (options.goal.isGiven()) {
                 plan.putAll(options.goal.plan(snapshot, topics, options.hasTopics()));
             }
-            var execution = new Execution(cluster, polling, terminal.err());
+            var execution = new Execution(cluster, polling, terminal);
             new Actions(options, snapshot, execution, isSelected, terminal, this::print).run(snapshot.moves(plan));
         }
         return ExitCode.OK.number();

@@ -30,6 +30,12 @@ public final class TimeText {
         return dateTime(text).or(() -> ago(text, clock));
     }
 
+    /** Parses the value of an option in any of the formats. Throws a {@link CommandFailure} if it is invalid. */
+    public static Instant ofOption(String option, String text, InstantSource clock) {
+        return any(text, clock)
+                .orElseThrow(() -> CommandFailure.usage(option + " " + text + " is not a valid time", FORMATS));
+    }
+
     /** Parses a date and time, as in Kafka's option {@code --to-datetime}. */
     public static Optional<Instant> dateTime(String text) {
         return parsed(() -> OffsetDateTime.parse(text).toInstant())

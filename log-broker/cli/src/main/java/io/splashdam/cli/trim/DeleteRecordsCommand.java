@@ -139,10 +139,7 @@ public final class DeleteRecordsCommand implements Callable<Integer> {
         var wanted = new TreeMap<TopicPartition, Long>(TopicOffsets.BY_NAME);
         topics.forEach(text -> offsets.partitions(text).forEach(p -> wanted.put(p, -1L)));
         if (before.time != null) {
-            String text = before.time;
-            long time = TimeText.any(text, InstantSource.system())
-                    .orElseThrow(() ->
-                            CommandFailure.usage("--before-time " + text + " is not a valid time", TimeText.FORMATS))
+            long time = TimeText.ofOption("--before-time", before.time, InstantSource.system())
                     .toEpochMilli();
             wanted.putAll(offsets.lookUp(wanted.keySet(), OffsetSpec.forTimestamp(time)));
         } else if (before.offset != null && before.offset.matches("\\d+")) {

@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -123,6 +126,34 @@ class ReassignTest extends ClusterFixture {
         assertThat(run("reassign --away-from 2").err()).contains("has no leader");
         assertThat(output("elect-leaders --election-type unclean --topic pair --partition 0"))
                 .containsPattern("pair +0 +- +3 +elected");
+    }
+
+    @Test
+    void onlyBrokersAboveTheThresholdGetTheirLeadershipsBack() throws Exception {
+        cluster.add(
+                        3,
+                        Product.SPLASHDAM,
+                        Roles.BOTH,
+                        "leader.imbalance.check.interval.seconds=1",
+                        "leader.imbalance.per.broker.percentage=50")
+                .start();
+        cluster.create(new NewTopic("t", Map.of(0, List.of(1, 2), 1, List.of(2, 1), 2, List.of(1, 3))));
+
+        // Broker 2 then leads one of the two partitions that prefer it, and broker 3 leads none of one.
+        cluster.admin()
+                .alterPartitionReassignments(Map.of(
+                        new TopicPartition("t", 0),
+                        Optional.of(new NewPartitionReassignment(List.of(2, 1))),
+                        new TopicPartition("t", 2),
+                        Optional.of(new NewPartitionReassignment(List.of(3, 1)))))
+                .all()
+                .get();
+
+        Eventually.holds(
+                "broker 3 leads",
+                () -> assertThat(cluster.partitions())
+                        .extracting(partition -> partition.leaderId.orElse(-1))
+                        .containsExactly(1, 2, 3));
     }
 
     /** Runs the command in a process of its own, and sends it a signal after the first line of progress. */

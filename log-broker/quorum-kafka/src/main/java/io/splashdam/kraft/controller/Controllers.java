@@ -64,7 +64,8 @@ public final class Controllers {
                                 ? factor
                                 : Math.min(DEFAULT_FACTOR, cluster.voters().size())))
                 .setSessionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(cluster.sessionTimeoutMs()))
-                .setLeaderImbalanceCheckIntervalNs(cluster.leaderImbalanceCheckIntervalNs())
+                // LeaderBalancer elects the preferred leaders.
+                .setLeaderImbalanceCheckIntervalNs(OptionalLong.empty())
                 .setMaxIdleIntervalNs(OptionalLong.empty())
                 .setUncleanLeaderElectionCheckIntervalMs(CHECK_INTERVAL_MS)
                 .setDelegationTokenExpiryCheckIntervalMs(CHECK_INTERVAL_MS)
