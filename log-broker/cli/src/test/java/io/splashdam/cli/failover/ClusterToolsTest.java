@@ -9,11 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.LongSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +74,87 @@ class ClusterToolsTest extends ClusterFixture {
                 () -> assertThat(
                                 tool("reassign.ReassignPartitionsCommand", "--verify --reassignment-json-file " + plan))
                         .contains("is completed"));
+    }
+
+    @Test
+    void kafkaToolsThrottleAReassignment() throws Exception {
+        createLargeTopic("large", List.of(1));
+        String reassign = "reassign.ReassignPartitionsCommand";
+        Path topics = Files.writeString(
+                directory.resolve("topics.json"), "{\"topics\": [{\"topic\": \"large\"}], \"version\": 1}");
+        String proposal = tool(reassign, "--generate --broker-list 2 --topics-to-move-json-file " + topics);
+        Path theirs = Files.writeString(
+                directory.resolve("theirs.json"), proposal.substring(proposal.lastIndexOf("{\"version")));
+        // Each tool reads the plans of the other.
+        String plan = " --reassignment-json-file "
+                + Files.writeString(directory.resolve("ours.json"), output("reassign --generate --plan " + theirs));
+
+        tool(reassign, "--execute --throttle 10000" + plan);
+        assertThat(tool(reassign, "--list")).contains("large-0", "adding: 2");
+        assertThat(tool(reassign, "--verify" + plan)).contains("still in progress");
+        assertThat(tool(reassign, "--cancel" + plan)).contains("Successfully cancelled");
+        awaitNoThrottle();
+        tool(reassign, "--execute --throttle 10000" + plan);
+        tool(reassign, "--execute --additional --throttle 100000000" + plan);
+
+        Eventually.holds(
+                "it is complete",
+                () -> assertThat(tool(reassign, "--verify" + plan)).contains("is completed", "Clearing"));
+        awaitNoThrottle();
+    }
+
+    @Test
+    void kafkaToolsElectLeadersAndRemoveAVoter() throws Exception {
+        cluster.node(3).stop();
+        cluster.start();
+
+        assertThat(tool("LeaderElectionCommand", "--election-type preferred --all-topic-partitions"))
+                .contains("Successfully completed", "orders-");
+        Eventually.holds(
+                "broker 3 leads",
+                () -> assertThat(cluster.partitions())
+                        .anyMatch(partition -> partition.leaderId.equals(Optional.of(3))));
+
+        var voter = cluster.admin().describeMetadataQuorum().quorumInfo().get().voters().stream()
+                .filter(each -> each.replicaId() == 3)
+                .findAny()
+                .orElseThrow();
+        output("reassign --topic orders --broker-list 1,2 --replication-factor 2");
+        cluster.node(3).stop();
+        tool(
+                "MetadataQuorumCommand",
+                "remove-controller --controller-id 3 --controller-directory-id=" + voter.replicaDirectoryId());
+        assertThat(cluster.admin().describeMetadataQuorum().quorumInfo().get().voters())
+                .hasSize(2);
+    }
+
+    @Test
+    void kafkaToolsInspectAndAbortTransactions() throws Exception {
+        var config = cluster.clientConfig(Map.of("transactional.id", "payments", "transaction.timeout.ms", 600_000));
+        try (var producer = new KafkaProducer<>(config, new LongSerializer(), new LongSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int partition = 0; partition < 3; partition++) {
+                producer.send(new ProducerRecord<>("orders", partition, null, 2L))
+                        .get();
+            }
+            String transactions = "TransactionsCommand";
+
+            assertThat(tool(transactions, "list")).containsPattern("payments.*Ongoing");
+            assertThat(tool(transactions, "describe --transactional-id payments"))
+                    .contains("orders-0", "orders-1", "orders-2");
+            assertThat(tool(transactions, "describe-producers --topic orders --partition 1"))
+                    .containsPattern("(?m)\\s1\\s*$");
+            assertThat(tool(transactions, "find-hanging --broker-id 1 --max-transaction-timeout 0"))
+                    .contains("StartOffset")
+                    .doesNotContain("orders");
+            tool(transactions, "abort --topic orders --partition 1 --start-offset 1");
+            assertThat(tool(transactions, "describe-producers --topic orders --partition 1"))
+                    .doesNotContainPattern("(?m)\\s1\\s*$");
+            tool(transactions, "forceTerminateTransaction --transactionalId payments");
+
+            new StoredRecords(cluster).requireValues("orders", List.of(1L));
+        }
     }
 
     @Test

@@ -49,6 +49,33 @@ class MixedClusterTest extends ClusterFixture {
         load.stopAndVerify();
     }
 
+    /** Follows the steps in docs/cluster.md. */
+    @Test
+    void kafkaIsMigratedByReassignment() throws Exception {
+        cluster.add(3, Product.KAFKA, Roles.BROKER)
+                .add(1, Product.KAFKA, Roles.CONTROLLER)
+                .start();
+        startLoad();
+
+        for (NodeProcess old : cluster.brokers()) {
+            NodeProcess added = cluster.add(1, Product.SPLASHDAM, Roles.BROKER).node(old.id() + 4);
+            added.launch();
+            added.awaitReady();
+            cluster.awaitSettled();
+            output("reassign --throttle 10mb --away-from " + old.id());
+            assertThat(output("verify-replicas")).contains("no difference");
+            assertThat(run("state-changes").err()).contains("broker 3 serves no state-change log");
+            old.stop();
+            cluster.awaitSettled();
+            output("cluster --unregister " + old.id());
+            load.awaitProgress();
+        }
+
+        load.stopAndVerify();
+        awaitNoThrottle();
+        assertThat(output("cluster")).contains(", healthy");
+    }
+
     /** Each new broker has the id and address of the old one, and copies its replicas from the others. */
     private void replaceBrokersBy(Product product) throws Exception {
         for (NodeProcess node : cluster.brokers()) {

@@ -191,7 +191,7 @@ final class NodeProcess {
         return Files.exists(logFile()) ? Files.readString(logFile(), ISO_8859_1) : "";
     }
 
-    private static int freePort() {
+    static int freePort() {
         try (ServerSocket socket = new ServerSocket(NEXT_PORT.getAndIncrement())) {
             return socket.getLocalPort();
         } catch (IOException taken) {
