@@ -5,7 +5,7 @@ import io.splashdam.history.HistoryFiles;
 import io.splashdam.history.HistoryPage;
 import io.splashdam.shaded.kafka.common.message.DescribeLogDirsRequestData;
 import io.splashdam.shaded.kafka.common.message.DescribeLogDirsResponseData;
-import io.splashdam.shaded.kafka.common.protocol.types.RawTaggedField;
+import io.splashdam.wire.TaggedFields;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,10 +22,8 @@ final class StateChangePages {
     /** Returns the response, or null if the request does not ask for the log. */
     static @Nullable CompletionStage<DescribeLogDirsResponseData> respond(
             DescribeLogDirsRequestData request, ApiContext context) {
-        return request.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == HistoryPage.TAG)
-                .findFirst()
-                .flatMap(field -> HistoryPage.decode(field.data()))
+        return TaggedFields.find(request, HistoryPage.TAG)
+                .flatMap(HistoryPage::decode)
                 .map(wanted ->
                         CompletableFuture.supplyAsync(() -> read(wanted.number(), context), context.maintenance()))
                 .orElse(null);
@@ -35,7 +33,7 @@ final class StateChangePages {
         var response = new DescribeLogDirsResponseData();
         try {
             HistoryPage page = HistoryFiles.read(context.directory().disk(), minNumber);
-            response.unknownTaggedFields().add(new RawTaggedField(HistoryPage.TAG, page.encode()));
+            TaggedFields.add(response, HistoryPage.TAG, page.encode());
         } catch (IOException e) {
             log.error("Cannot read the directory {}", HistoryFiles.DIRECTORY, e);
             response.setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());

@@ -62,7 +62,7 @@ public final class ClusterCommand implements Callable<Integer> {
         try (Admin admin = connect.admin(timeout.ms());
                 var polling = new Polling(terminal)) {
             var cluster = new ClusterReader(admin, connect.bootstrap());
-            output.report(terminal, "unregistered", polling.get(() -> NodeRemoval.run(cluster, id)));
+            output.report(terminal, "unregistered", polling.get(new NodeRemoval(cluster, polling, id)::run));
         }
         return ExitCode.OK.number();
     }

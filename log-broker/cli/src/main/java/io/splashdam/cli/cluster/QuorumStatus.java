@@ -81,16 +81,9 @@ record QuorumStatus(String state, int leader, long epoch, long highWatermark, Li
     }
 
     long voterCount() {
-        return voters().count();
-    }
-
-    /** Returns whether a node is a voter that has fetched recently. */
-    boolean isCurrentVoter(int id) {
-        return voters().anyMatch(member -> member.id() == id && !member.isBehind());
-    }
-
-    private Stream<Member> voters() {
-        return members.stream().filter(member -> !member.role().equals(OBSERVER));
+        return members.stream()
+                .filter(member -> !member.role().equals(OBSERVER))
+                .count();
     }
 
     List<String> problems() {
