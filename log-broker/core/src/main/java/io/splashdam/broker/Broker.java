@@ -101,7 +101,9 @@ public final class Broker implements AutoCloseable {
             @Nullable ControlPlane controlPlane,
             Deque<AutoCloseable> toClose)
             throws IOException {
-        mode = controlPlane == null ? new SingleNode(random, toClose) : new ClusterNode(config, controlPlane, toClose);
+        mode = controlPlane == null
+                ? new SingleNode(random, toClose)
+                : new ClusterNode(config, controlPlane, clock, toClose);
         this.config = new DynamicBrokerConfig(config);
         this.clock = clock;
         this.toClose = toClose;
@@ -176,6 +178,7 @@ public final class Broker implements AutoCloseable {
         if (disk.exists(NewUsers.FILE)) {
             NewUsers.create(disk, controller, audit);
         }
+        mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane);
     }
 
