@@ -2,15 +2,19 @@ package io.splashdam.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import java.io.File;
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,6 +130,69 @@ class SecureTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.toPath())))
                     .isEqualTo("rw-------");
         }
+    }
+
+    @Test
+    @Tag("soak")
+    void securedNodeGrowsIntoAClusterThatTheToolsManage() throws Exception {
+        Path alice = directory.resolve("alice.properties");
+        try (TestBroker single = start(data)) {
+            succeeded(single.run("users --add alice --save " + alice + asAdmin));
+            succeeded(single.run("acls --allow alice --producer --topic orders" + asAdmin));
+            succeeded(single.withInput("before\n", "produce --topic orders --command-config " + alice));
+        }
+        try (TestBroker first = startVoter(1, data, "");
+                TestBroker second = join(2, first);
+                TestBroker third = join(3, first)) {
+            succeeded(third.run("reassign --replication-factor 3" + asAdmin));
+            succeeded(second.withInput("after\n", "produce --topic orders --command-config " + alice));
+            succeeded(second.run("cluster" + asAdmin));
+            for (String command : List.of("verify-replicas", "state-changes")) {
+                succeeded(second.run(command + asAdmin));
+                assertThat(second.run(command + " --command-config " + alice).exitCode())
+                        .as(command)
+                        .isNotZero();
+            }
+            assertThat(succeeded(third.run("consume --topic orders --from-beginning --max-messages 2" + asAdmin)))
+                    .isEqualTo("before\nafter\n");
+            succeeded(second.run("users --delete alice" + asAdmin));
+            await().untilAsserted(() -> assertThat(
+                            third.run("topics --list --command-config " + alice).err())
+                    .contains("invalid user name"));
+        }
+        Files.move(data.resolve("security"), directory.resolve("lost"));
+        assertThatThrownBy(() -> startVoter(1, data, "")).hasMessageContaining("was secured");
+    }
+
+    private TestBroker join(int id, TestBroker first) throws IOException {
+        Path own = directory.resolve("node-" + id);
+        succeeded(CommandRun.of("secure", "--data", own.toString(), "--from", data.toString()));
+        return startVoter(id, own, first.bootstrap());
+    }
+
+    private static TestBroker startVoter(int id, Path data, String join) throws IOException {
+        String address;
+        String voter;
+        try (var forClients = new ServerSocket(0);
+                var forController = new ServerSocket(0)) {
+            address = "127.0.0.1:" + forClients.getLocalPort();
+            voter = id + "@127.0.0.1:" + forController.getLocalPort();
+        }
+        return new TestBroker(
+                Splashdam.open(
+                        data,
+                        Map.of(
+                                "journal.bytes",
+                                "8mb",
+                                "node.id",
+                                String.valueOf(id),
+                                "listeners",
+                                "PLAINTEXT://" + address,
+                                "controller.quorum.voters",
+                                voter,
+                                "controller.quorum.bootstrap.servers",
+                                join)),
+                address);
     }
 
     private static TestBroker start(Path data) {

@@ -12,13 +12,13 @@ import java.nio.ByteBuffer;
  * Records that a data directory has run with {@code security.required}. Backups contain this marker but no private keys, so
  * a restored broker must not silently serve everyone.
  */
-final class SecuredMarker {
+public final class SecuredMarker {
     static final String FILE = "secured";
 
     private SecuredMarker() {}
 
     /** Fails if the directory is or was secured, and the settings do not say whether it still is. */
-    static void check(Disk disk, AuthenticationConfig config) throws IOException {
+    public static void check(Disk disk, AuthenticationConfig config) throws IOException {
         if (!config.hasExplicitRequirement() && (disk.exists(FILE) || disk.exists(SecurityDirectory.SETTINGS))) {
             throw new DirectoryUnusableException(
                     "data=" + disk + " was secured, but the settings of " + SecurityDirectory.SETTINGS
@@ -27,7 +27,7 @@ final class SecuredMarker {
     }
 
     /** Creates or deletes the marker. The directory must be locked. */
-    static void update(Disk disk, AuthenticationConfig config) throws IOException {
+    public static void update(Disk disk, AuthenticationConfig config) throws IOException {
         if (config.isRequired() == disk.exists(FILE)) {
             return;
         }

@@ -61,7 +61,11 @@ public record AuthorizerConfig(boolean isEnabled, Set<String> superUsers, boolea
         }
     }
 
-    List<String> warnings() {
+    List<String> warnings(boolean hasAuthentication) {
+        if (!isEnabled && hasAuthentication) {
+            return List.of(
+                    "there is no authorizer, so every user may do everything; set authorizer.class.name=" + STANDARD);
+        }
         return isEnabled || superUsers.isEmpty()
                 ? List.of()
                 : List.of("super.users has no effect, and every client may do everything; set authorizer.class.name="

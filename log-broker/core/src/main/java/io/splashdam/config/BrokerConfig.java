@@ -102,9 +102,10 @@ public final class BrokerConfig {
         checkParts(settings, foreign, machine, problems);
         problems.throwAll(origins);
         List<String> warnings = new ArrayList<>(notes);
-        warnings.addAll(AuthorizerConfig.of(settings).warnings());
+        AuthenticationConfig authentication = authentication(settings, foreign);
+        warnings.addAll(AuthorizerConfig.of(settings).warnings(authentication.isEnabled()));
         warnings.addAll(KafkaConfigWarnings.of(foreign, Listeners.of(settings, foreign)));
-        warnings.addAll(authentication(settings, foreign).warnings());
+        warnings.addAll(authentication.warnings());
         return new BrokerConfig(
                 Roles.of(foreign) == Roles.SINGLE_NODE ? settings : withClusterDefaults(known),
                 foreign,

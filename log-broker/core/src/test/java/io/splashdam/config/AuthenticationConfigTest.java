@@ -3,10 +3,15 @@ package io.splashdam.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +81,22 @@ class AuthenticationConfigTest {
                 .isEqualTo(Map.of("a", new Secret("x\"; y"), "b", new Secret("hunter2"), "c", new Secret("z")));
         assertThat(listener.tls().clientCertificate()).isEqualTo(TlsConfig.ClientCertificate.NONE);
         assertThat(listener + " " + config.describe()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void jaasFileOfTheJvmDefinesUsers(@TempDir Path directory) throws IOException {
+        String property = "java.security.auth.login.config";
+        System.setProperty(
+                property,
+                Files.writeString(directory.resolve("jaas.conf"), "KafkaServer { " + PLAIN_MODULE + " user_a=x; };")
+                        .toString());
+        try {
+            Configuration.setConfiguration(null);
+            assertThat(listenerOf(load()).sasl().fixedUsers()).isEqualTo(Map.of("a", new Secret("x")));
+        } finally {
+            System.clearProperty(property);
+            Configuration.setConfiguration(null);
+        }
     }
 
     @Test

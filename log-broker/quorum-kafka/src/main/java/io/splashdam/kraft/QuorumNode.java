@@ -2,6 +2,7 @@ package io.splashdam.kraft;
 
 import io.splashdam.access.AuditLog;
 import io.splashdam.broker.ControlPlaneFactory;
+import io.splashdam.broker.SecuredMarker;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ClusterConfig;
 import io.splashdam.config.DynamicBrokerConfig;
@@ -23,8 +24,8 @@ import io.splashdam.kraft.formation.Discovery;
 import io.splashdam.kraft.formation.Formation;
 import io.splashdam.kraft.formation.JoinRefusedException;
 import io.splashdam.kraft.formation.QuorumDirectory;
-import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.formation.SingleNodeConversion;
+import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Ports;
@@ -77,17 +78,18 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         waiting = new Waiting(aborted);
         directory = components.add(new QuorumDirectory(disk, config.nodeId()));
         try {
-            
+
+            SecuredMarker.check(disk, config.authentication());
             authentication =
                     components.add(new NodeAuthentication(new DynamicBrokerConfig(config), new AuditLog(clock), clock));
             toControllers = authentication.client(cluster.controllerListenerName());
-            toBrokers = cluster.isBroker()
-                    ? authentication.client(cluster.interBrokerListener())
-                    : toControllers;
-            convertSingleNode(disk, clock); directory.load();
-var discovery = new Discovery(cluster, directory, clock, waiting, toControllers, toBrokers);
+            toBrokers = cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
+            convertSingleNode(disk, clock);
+            directory.load();
+            var discovery = new Discovery(cluster, directory, clock, waiting, toControllers, toBrokers);
             ControllerListener listener = openListener(discovery);
             discovery.run();
+            SecuredMarker.update(disk, config.authentication());
             raft = new RaftNode(cluster, directory, toControllers, this::onFault, components);
             requests = components.add(
                     new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS, toControllers));

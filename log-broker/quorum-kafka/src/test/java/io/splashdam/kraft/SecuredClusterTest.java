@@ -81,7 +81,7 @@ class SecuredClusterTest {
                 "sasl.jaas.config",
                 PLAIN.formatted("secret"),
                 "connections.max.reauth.ms",
-                "3000"));
+                "10000"));
         try (var cluster = new LocalCluster(directory, 2, settings).startAll()) {
             replicate(cluster, "first", 2);
             assertThatThrownBy(() -> cluster.start(3, Map.of("sasl.jaas.config", PLAIN.formatted("wrong"))))

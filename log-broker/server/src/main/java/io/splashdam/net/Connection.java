@@ -214,6 +214,10 @@ public final class Connection {
     }
 
     void writabilityChanged() {
+        if (isAwaitingLogin() && !channel.isWritable()) {
+            // TLS answers some messages by itself, so the limits of responses do not cover them.
+            close("it does not read the responses to its handshake");
+        }
         advance();
     }
 

@@ -52,6 +52,8 @@ class SecuredClientsTest {
                 .start(
                         mechanism.equals("SSL") ? "SSL" : "SASL_SSL",
                         "ssl.client.auth=required",
+                        "super.users=User:alice",
+                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                         "ssl.principal.mapping.rules=RULE:^CN=(.*),OU=People$/$1/L");
         secured.broker().client().createTopic("lines", 1, Map.of());
     }

@@ -6,14 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.ssl.OpenSslContext;
 import io.splashdam.config.TlsConfig;
+import io.splashdam.net.Buffers;
 import io.splashdam.net.Leaks;
 import io.splashdam.tls.CertificateAuthority;
 import io.splashdam.tls.Identity;
 import io.splashdam.tls.ReloadingTls;
 import io.splashdam.tls.TlsContexts;
+import java.io.DataInputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -37,6 +40,8 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +99,8 @@ class TlsTest {
                 "SSL",
                 setting,
                 "ssl.client.auth=required",
+                "super.users=User:alice",
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "ssl.principal.mapping.rules=RULE:^CN=(.*),OU=People$/$1/L");
         SecuredRoundTrip.run(secured.client("SSL"));
 
@@ -129,6 +136,36 @@ class TlsTest {
                 socket.getOutputStream().write(HexFormat.of().parseHex(hex));
                 assertThat(socket.getInputStream().readAllBytes()).hasSizeLessThan(20);
             }
+        }
+    }
+
+    @Test
+    void readerThatStallsInALargeResponseHoldsLittleMemory() throws Exception {
+        secured.start("SSL");
+        try (var producer =
+                new KafkaProducer<>(secured.client("SSL"), new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < 10; i++) {
+                producer.send(new ProducerRecord<>("large", "x".repeat(900_000)))
+                        .get();
+            }
+        }
+        var fetch = new FetchRequestData();
+        fetch.topics()
+                .add(new FetchRequestData.FetchTopic()
+                        .setTopic("large")
+                        .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(10 << 20))));
+        byte[] frame = RawClient.frame(
+                new RequestHeaderData().setRequestApiKey((short) 1).setRequestApiVersion((short) 4), fetch, (short) 4);
+        long before = Buffers.pool().pinnedDirectMemory();
+        try (SSLSocket socket = connect(null)) {
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(4 + frame.length)
+                            .putInt(frame.length)
+                            .put(frame)
+                            .array());
+            assertThat(new DataInputStream(socket.getInputStream()).readInt()).isGreaterThan(9_000_000);
+            assertThat(isServed(null)).isTrue();
+            assertThat(Buffers.pool().pinnedDirectMemory() - before).isLessThan(3 << 20);
         }
     }
 
