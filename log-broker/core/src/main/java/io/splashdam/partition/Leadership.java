@@ -120,6 +120,11 @@ public final class Leadership {
         return isUnderMinIsr;
     }
 
+    /** Returns whether every replica that the controller could elect instead has fetched within the given time. */
+    public synchronized boolean isFollowedWithin(long timeMs) {
+        return replicas.isFollowedSince(nowMs() - timeMs);
+    }
+
     synchronized String describeUnderMinIsr() {
         return "The in-sync replicas of " + partition + " are "
                 + replicas.state().isr() + ", but min.insync.replicas is " + replicas.minIsr()

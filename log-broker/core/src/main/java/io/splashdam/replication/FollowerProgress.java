@@ -10,6 +10,7 @@ final class FollowerProgress {
     private long endOffset = UNKNOWN;
     private long caughtUpMs;
     private long fetchedMs = NEVER;
+    private long previouslyFetchedMs = NEVER;
     private long leaderEndAtFetch = Long.MAX_VALUE;
 
     /** An in-sync replica gets the full lag time for its first fetch. */
@@ -30,6 +31,7 @@ final class FollowerProgress {
         brokerEpoch = fetch.brokerEpoch();
         startOffset = fetch.logStartOffset();
         endOffset = fetch.offset();
+        previouslyFetchedMs = fetchedMs;
         fetchedMs = nowMs;
         leaderEndAtFetch = leaderEnd;
     }
@@ -37,6 +39,11 @@ final class FollowerProgress {
     /** Returns whether the follower has had all of the leader's records at or after the given time. */
     boolean hasCaughtUpSince(long timeMs, long leaderEnd) {
         return endOffset == leaderEnd || caughtUpMs >= timeMs;
+    }
+
+    /** The last fetch may have waited in a socket buffer for any time, but it was sent after the previous one arrived. */
+    boolean hasSentFetchSince(long timeMs) {
+        return previouslyFetchedMs >= timeMs;
     }
 
     long brokerEpoch() {

@@ -211,6 +211,14 @@ public final class InSyncReplicas {
         return offset;
     }
 
+    /** Returns whether every replica that the controller could elect instead has fetched at or after the given time. */
+    public boolean isFollowedSince(long timeMs) {
+        return !isUnderMinIsr()
+                && followers.entrySet().stream()
+                        .allMatch(each ->
+                                !mayBeInSync(each.getKey()) || each.getValue().hasSentFetchSince(timeMs));
+    }
+
     private boolean mayBeInSync(Integer id) {
         return state.isr().contains(id)
                 || refused.contains(id)

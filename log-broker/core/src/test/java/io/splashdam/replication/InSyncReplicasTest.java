@@ -101,4 +101,15 @@ class InSyncReplicasTest {
         assertThat(leader(2, 1).committableOffset(150, 0)).isNegative();
         assertThat(leader(5, 1, 2, 3).isUnderMinIsr()).isFalse();
     }
+
+    @Test
+    void oneFetchAfterAPauseDoesNotConfirmTheLeader() {
+        var replicas = leader(1, 1, 2);
+        replicas.onFetch(fetch(2, 100), 100, 0);
+        replicas.onFetch(fetch(2, 100), 100, 9_000);
+        assertThat(replicas.isFollowedSince(5_000)).isFalse();
+
+        replicas.onFetch(fetch(2, 100), 100, 9_500);
+        assertThat(replicas.isFollowedSince(5_000)).isTrue();
+    }
 }

@@ -8,6 +8,7 @@ import io.splashdam.cluster.Node;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.BrokerConfig;
+import io.splashdam.config.ClusterConfig;
 import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.controller.BrokerConfigChanges;
 import io.splashdam.controller.Controller;
@@ -18,6 +19,7 @@ import io.splashdam.coordinator.routing.TransactionVerifier;
 import io.splashdam.coordinator.transaction.MarkerWriter;
 import io.splashdam.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.partition.Leadership;
 import io.splashdam.partition.Partition;
 import io.splashdam.partition.Partitions;
 import io.splashdam.ring.Ring;
@@ -133,5 +135,20 @@ public record ApiContext(
     /** Returns whether other brokers connect to this listener. */
     boolean isInterBroker() {
         return controlPlane != null && controlPlane.interBrokerListener().equals(listener);
+    }
+
+    /**
+     * Returns whether another broker may lead the partition without this one knowing it, because neither the controller nor
+     * the followers have been heard for a session. An application that restores its state from the offsets of such a leader
+     * would process records twice.
+     */
+    boolean mayBeReplaced(@Nullable Partition partition) {
+        Leadership leadership = partition == null ? null : partition.leadership();
+        ClusterConfig cluster = config().cluster();
+        return leadership != null
+                && cluster != null
+                && controlPlane != null
+                && !controlPlane.hasSession()
+                && !leadership.isFollowedWithin(cluster.sessionTimeoutMs());
     }
 }

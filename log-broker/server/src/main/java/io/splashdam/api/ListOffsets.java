@@ -103,6 +103,11 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
         if (!error.isNone()) {
             return refused(wanted, error);
         }
+        if (isolationLevel == IsolationLevel.READ_COMMITTED
+                && wanted.timestamp() == LATEST
+                && context.mayBeReplaced(partition)) {
+            return refused(wanted, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
         try {
             boolean isCurrent = !isConsumer || partition.isHighWatermarkCurrent();
             TimestampedOffset found = find(partition, wanted.timestamp(), isolationLevel, isConsumer);

@@ -1,5 +1,6 @@
 package io.splashdam.api;
 
+import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
@@ -51,6 +52,20 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
                 : single(request, requestContext.version());
     }
 
+    private CompletionStage<FetchOffsetsResponse> fetch(FetchOffsetsRequest request) {
+        return context.groups()
+                .fetchOffsets(request)
+                .thenApply(
+                        result -> request.requireStable() && result.error().isNone() && mayBeReplaced(request.groupId())
+                                ? new FetchOffsetsResponse(ErrorCode.NOT_COORDINATOR, List.of())
+                                : result);
+    }
+
+    private boolean mayBeReplaced(String groupId) {
+        return context.mayBeReplaced(
+                context.partition(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(groupId)));
+    }
+
     // ---- Versions 1 to 7: one group
 
     private CompletionStage<OffsetFetchResponseData> single(OffsetFetchRequestData request, short version) {
@@ -61,8 +76,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
                 addKeys(keys, topic.name(), idOf(topic.name()), topic.partitionIndexes());
             }
         }
-        return context.groups()
-                .fetchOffsets(new FetchOffsetsRequest(request.groupId(), null, -1, keys, request.requireStable()))
+        return fetch(new FetchOffsetsRequest(request.groupId(), null, -1, keys, request.requireStable()))
                 .thenApply(result -> toSingle(result, keys, version));
     }
 
@@ -136,8 +150,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
             OffsetFetchRequestGroup group, boolean requireStable, boolean byId) {
         List<OffsetFetchResponseTopics> unknown = new ArrayList<>();
         List<OffsetKey> keys = keysOf(group, byId, unknown);
-        return context.groups()
-                .fetchOffsets(new FetchOffsetsRequest(
+        return fetch(new FetchOffsetsRequest(
                         group.groupId(), group.memberId(), group.memberEpoch(), keys, requireStable))
                 .thenApply(result -> toGroup(group.groupId(), result, unknown));
     }

@@ -33,8 +33,9 @@ public final class Heartbeats implements AutoCloseable {
     private final LongSupplier metadataOffset;
     private final Runnable onReplaced;
     private boolean isInFlight;
+    private long sentAtNs;
 
-    /** The time of the last response that said that the broker is not fenced. Empty if a later one said that it is. */
+    /** When the last heartbeat was sent that found the broker unfenced. Empty if a later one found it fenced. */
     private volatile OptionalLong unfencedAtNs = OptionalLong.empty();
 
     /** Counts the heartbeats, so that a timer has no effect if a heartbeat was sent ahead of it. */
@@ -103,6 +104,7 @@ public final class Heartbeats implements AutoCloseable {
         }
         if (!isInFlight && !ended.isDone()) {
             isInFlight = true;
+            sentAtNs = System.nanoTime();
             sentCount++;
             thread.whenComplete(
                     channel.send(new BrokerHeartbeatRequest.Builder(lifecycle.heartbeat(metadataOffset.getAsLong()))),
@@ -113,7 +115,7 @@ public final class Heartbeats implements AutoCloseable {
     private void onResponse(ApiMessage response, @Nullable Throwable failure) {
         isInFlight = false;
         if (response instanceof BrokerHeartbeatResponseData reply && reply.errorCode() == Errors.NONE.code()) {
-            unfencedAtNs = reply.isFenced() ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
+            unfencedAtNs = reply.isFenced() ? OptionalLong.empty() : OptionalLong.of(sentAtNs);
             if (!reply.isFenced()) {
                 unfenced.complete(null);
             }
