@@ -32,6 +32,7 @@ public final class Main {
         root.addSubcommand(new ProduceLoadCommand(terminal));
         root.addSubcommand(new ConsumeLoadCommand(terminal));
         root.addSubcommand(new LatencyLoadCommand(terminal));
+        root.addSubcommand(new TransactionsLoadCommand(terminal));
         root.addSubcommand(new StreamsLoadCommand(terminal));
         root.addSubcommand(new RestartCommand(terminal));
         root.addSubcommand(new CompactCommand(terminal));

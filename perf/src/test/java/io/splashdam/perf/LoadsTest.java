@@ -115,7 +115,13 @@ class LoadsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce --linger-ms 0", "consume", "latency --rate 500"})
+    @ValueSource(
+            strings = {
+                "produce --linger-ms 0",
+                "consume",
+                "transactions --producers 8 --partitions 2",
+                "latency --rate 500"
+            })
     void loadsThroughKafkasClientCountEveryRecord(String load) throws Exception {
         try (var splashdam = Splashdam.inMemory()) {
             JsonNode figures = figures(load, "--bootstrap", splashdam.listen(0));

@@ -36,7 +36,7 @@ class PerfCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce", "consume", "latency", "streams"})
+    @ValueSource(strings = {"produce", "consume", "latency", "transactions", "streams"})
     void helpHasExamples(String load) {
         assertThat(run(load, "--help")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("Examples:", "splashdam perf " + load);
