@@ -3,11 +3,13 @@ package io.splashdam.embedded;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.kafka.KafkaCluster;
 import io.splashdam.local.LocalClient;
 import io.splashdam.runtime.LogClient;
 import io.splashdam.runtime.OutputTransaction;
 import io.splashdam.runtime.ProcessingGuarantee;
 import io.splashdam.runtime.RecordSource;
+import io.splashdam.runtime.StartFailure;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +26,10 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  *
+ * <p>On a node of a cluster, the application uses Kafka's protocol, which requires {@code kafka-clients}. It keeps its
+ * state and offsets. If several nodes run it with {@code exchange=local}, one of them is active, and the others keep
+ * copies of its stores and take over when it fails.
+ *
  * <p>Thread-safe.
  */
 public final class Embedded implements LogClient {
@@ -32,18 +38,41 @@ public final class Embedded implements LogClient {
     private final LocalClient client;
 
     private Embedded(LocalClient client) {
-        client.requireSingleNode("applications on the embedded log");
+
         this.client = client;
     }
 
     /** Returns the connection of an application to this broker. */
     public static LogClient on(Splashdam splashdam) {
-        return new Embedded(splashdam.client());
+        return on(splashdam.client());
+    }
+
+    /**
+     * Returns the connection of an application to this broker.
+     *
+     * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node ignores them.
+     * @throws StartFailure if the broker belongs to a cluster, and {@code kafka-clients} is not on the class path
+     */
+    public static LogClient on(Splashdam splashdam, Map<String, ?> clientConfig) {
+        return on(splashdam.client(), clientConfig);
     }
 
     /** Returns the connection of an application to the broker of this client. */
     public static LogClient on(LocalClient client) {
-        return new Embedded(client);
+        return on(client, Map.of());
+    }
+
+    private static LogClient on(LocalClient client, Map<String, ?> clientConfig) {
+        if (!client.cluster().isCluster()) {
+            return new Embedded(client);
+        }
+        try {
+            Class.forName("org.apache.kafka.clients.consumer.CloseOptions");
+        } catch (ClassNotFoundException e) {
+            throw new StartFailure(
+                    "Cannot run an application on a node of a cluster: kafka-clients 4.1 or later is not on the class path. Add the dependency org.apache.kafka:kafka-clients.");
+        }
+        return KafkaCluster.inNode(client.cluster().nodeId(), client.bootstrapServers(), clientConfig);
     }
 
     @Override

@@ -34,7 +34,10 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
     private static final int DEFAULT_MAX_REQUEST_BYTES = 1_048_576;
     private static final String REPLICATION = "replication.factor";
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
-    private static final long MAX_REQUEST_TIMEOUT_MS = 30_000;
+
+    /** A client notices a silent broker only by this timeout. Kafka's 30 s would stall tasks long after the failover. */
+    private static final long MAX_REQUEST_TIMEOUT_MS = 10_000;
+
     private static final int LINGER_MS = 100;
 
     /**

@@ -1,8 +1,10 @@
 package io.splashdam.kafka;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.runtime.Election;
 import io.splashdam.runtime.Exchange;
 import io.splashdam.runtime.GroupMember;
+import io.splashdam.runtime.LogAccessFailure;
 import io.splashdam.runtime.LogClient;
 import io.splashdam.runtime.OutputTransaction;
 import io.splashdam.runtime.ProcessingGuarantee;
@@ -10,12 +12,13 @@ import io.splashdam.runtime.RecordSource;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
+import java.util.UUID;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -51,12 +54,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class KafkaCluster implements LogClient {
-    private static final long VISIBLE_CHECK_NS = 20_000_000;
 
     private final ClientSettings settings;
     private final SharedAdminClient admin;
 
-    private KafkaCluster(ClientSettings settings) {
+    /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
+    private final @Nullable Integer nodeId;
+
+    private KafkaCluster(ClientSettings settings, @Nullable Integer nodeId) {
+        this.nodeId = nodeId;
         this.settings = settings;
         this.admin = new SharedAdminClient(settings);
     }
@@ -68,7 +74,15 @@ public final class KafkaCluster implements LogClient {
      * @param clientConfig settings of Kafka's clients and of this class
      */
     public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig));
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), null);
+    }
+
+    /**
+     * Creates the connection that {@code Embedded.on} returns on a node of a cluster. It keeps the defaults of an embedded
+     * log, and elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
+     */
+    public static LogClient inNode(int nodeId, String bootstrap, Map<String, ?> clientConfig) {
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), nodeId);
     }
 
     /** Returns true if {@link #at} accepts a setting with this key. */
@@ -89,19 +103,31 @@ public final class KafkaCluster implements LogClient {
     }
 
     private @Nullable TopicDescription description(String topic) {
-        Map<String, TopicDescription> found = admin.callOrNull(
-                "describing topic " + topic,
-                client -> client.describeTopics(List.of(topic)).allTopicNames(),
-                UnknownTopicOrPartitionException.class);
-        return found == null ? null : found.get(topic);
+        try {
+            return admin.callForTopics(
+                            Set.of(topic),
+                            "describing topic " + topic,
+                            client -> client.describeTopics(List.of(topic)).allTopicNames())
+                    .get(topic);
+        } catch (LogAccessFailure e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     @Override
     public String topicId(String topic) {
         TopicDescription description = description(topic);
-        return description == null || description.topicId().equals(Uuid.ZERO_UUID)
-                ? ""
-                : description.topicId().toString();
+        if (description == null || description.topicId().equals(Uuid.ZERO_UUID)) {
+            return "";
+        }
+        Uuid id = description.topicId();
+        // Connectors have stored the id in the format of the embedded log.
+        return nodeId == null
+                ? id.toString()
+                : new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
     }
 
     @Override
@@ -123,14 +149,6 @@ public final class KafkaCluster implements LogClient {
                 "creating topic " + topic,
                 client -> client.createTopics(List.of(wanted)).all(),
                 TopicExistsException.class);
-        long deadlineMs = InstantSource.system().millis() + settings.timeoutMs();
-        // The broker that responds may not know the new topic yet.
-        while (partitionCount(topic) < 0) {
-            if (InstantSource.system().millis() > deadlineMs) {
-                throw KafkaFailure.timeout(settings, "waiting for the new topic " + topic, null);
-            }
-            LockSupport.parkNanos(this, VISIBLE_CHECK_NS);
-        }
     }
 
     @Override
@@ -141,13 +159,23 @@ public final class KafkaCluster implements LogClient {
     @Override
     public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
         return guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                ? new KafkaTransaction(this, settings, applicationId, applicationId + "-" + taskGroup)
+                ? new KafkaTransaction(
+                        this,
+                        settings,
+                        applicationId,
+                        applicationId + "-" + taskGroup,
+                        nodeId == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
                 : new KafkaAtLeastOnce(this, settings, applicationId);
     }
 
     @Override
     public Exchange defaultExchange() {
-        return Exchange.TOPIC;
+        return nodeId == null ? Exchange.TOPIC : Exchange.LOCAL;
+    }
+
+    @Override
+    public @Nullable Election election(String work) {
+        return nodeId == null ? null : KafkaElection.join(settings, work, nodeId);
     }
 
     @Override
@@ -178,7 +206,8 @@ public final class KafkaCluster implements LogClient {
 
     private Config config(String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Config found = admin.call(
+        Config found = admin.callForTopics(
+                        Set.of(topic),
                         "reading the settings of topic " + topic,
                         client -> client.describeConfigs(List.of(resource)).all())
                 .get(resource);
@@ -187,7 +216,23 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Map<TopicPartition, Long> committedOffsets(String applicationId) {
-        return offsets(applicationId, true);
+        return committedOffsets(applicationId, offsets(applicationId, false).keySet());
+    }
+
+    /** Returns the stable offsets of a group. Waits for those of the given partitions that an open transaction may change. */
+    Map<TopicPartition, Long> committedOffsets(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> committed = offsets(applicationId, true);
+        Set<TopicPartition> unstable = new HashSet<>(partitions);
+        unstable.removeAll(committed.keySet());
+        long sinceMs = InstantSource.system().millis();
+        while (!unstable.isEmpty()) {
+            admin.backOff(sinceMs, "waiting for a transaction with offsets of " + unstable);
+            stableOffsets(applicationId, unstable).forEach((partition, offset) -> {
+                unstable.remove(partition);
+                offset.ifPresent(found -> committed.put(partition, found));
+            });
+        }
+        return committed;
     }
 
     @Override

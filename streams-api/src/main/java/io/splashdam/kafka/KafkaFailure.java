@@ -7,6 +7,7 @@ import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.IllegalGenerationException;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -35,7 +36,7 @@ final class KafkaFailure {
 
     /** Returns the exception for a cluster that does not respond. */
     static LogAccessFailure timeout(ClientSettings settings, String what, @Nullable Throwable cause) {
-        return new LogAccessFailure(
+        return LogAccessFailure.timeout(
                 "Kafka at " + settings.bootstrap() + " has not answered within " + settings.timeoutMs() / 1000
                         + " s (" + what + "). Check that it is running and reachable. To wait longer, increase "
                         + ClientSettings.TIMEOUT,
@@ -75,6 +76,7 @@ final class KafkaFailure {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ProducerFencedException
                     || cause instanceof InvalidProducerEpochException
+                    || cause instanceof InvalidTxnStateException
                     || cause instanceof CommitFailedException
                     || cause instanceof IllegalGenerationException
                     || cause instanceof UnknownMemberIdException) {

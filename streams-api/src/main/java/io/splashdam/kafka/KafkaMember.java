@@ -98,7 +98,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
                         settings,
                         applicationId,
                         instanceId,
-                        true,
+                        KafkaTransaction.Owner.MEMBER,
                         () -> new KafkaProducer<>(settings.memberProducer(instanceId)),
                         () -> consumer().groupMetadata())
                 : new KafkaAtLeastOnce(cluster, settings, applicationId, this::commit);

@@ -12,6 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,7 @@ final class KafkaTransaction implements OutputTransaction {
     private final ClientSettings settings;
     private final String applicationId;
     private final String transactionalId;
-    private final boolean isMember;
+    private final Owner owner;
     private final Supplier<Producer<byte[], byte[]>> producerFactory;
     private final Supplier<ConsumerGroupMetadata> member;
     private final SentRecords sent = new SentRecords();
@@ -44,13 +45,24 @@ final class KafkaTransaction implements OutputTransaction {
     /** True if the offsets of this commit differ from those of the last one. */
     private boolean hasNewOffsets;
 
-    KafkaTransaction(KafkaCluster cluster, ClientSettings settings, String applicationId, String transactionalId) {
+    /** Describes who commits, which determines what a failed commit means. */
+    enum Owner {
+        /** The only instance of an application. It stops if it is fenced. */
+        STANDALONE,
+        /** A member of a group, which joins again if it is fenced. */
+        MEMBER,
+        /** One of several instances with the same transactional id, which waits for its next election if it is fenced. */
+        ELECTED
+    }
+
+    KafkaTransaction(
+            KafkaCluster cluster, ClientSettings settings, String applicationId, String transactionalId, Owner owner) {
         this(
                 cluster,
                 settings,
                 applicationId,
                 transactionalId,
-                false,
+                owner,
                 () -> new KafkaProducer<>(settings.producer(transactionalId)),
                 () -> new ConsumerGroupMetadata(applicationId));
     }
@@ -58,7 +70,6 @@ final class KafkaTransaction implements OutputTransaction {
     /**
      * Creates a transaction.
      *
-     * @param isMember true if a fenced producer belongs to a group member, which can join again
      * @param producerFactory creates a producer with the transactional id
      * @param member returns the current metadata of the group member that commits
      */
@@ -67,10 +78,10 @@ final class KafkaTransaction implements OutputTransaction {
             ClientSettings settings,
             String applicationId,
             String transactionalId,
-            boolean isMember,
+            Owner owner,
             Supplier<Producer<byte[], byte[]>> producerFactory,
             Supplier<ConsumerGroupMetadata> member) {
-        this.isMember = isMember;
+        this.owner = owner;
         this.producerFactory = producerFactory;
         this.member = member;
         this.cluster = cluster;
@@ -88,6 +99,10 @@ final class KafkaTransaction implements OutputTransaction {
         try {
             opened.initTransactions();
         } catch (KafkaException e) {
+            // Another instance may be fencing this id at the same time.
+            if (owner != Owner.STANDALONE && !(e instanceof TimeoutException)) {
+                throw convert(e);
+            }
             throw KafkaFailure.of(settings, "initializing transactional.id " + transactionalId, e);
         }
     }
@@ -129,7 +144,7 @@ final class KafkaTransaction implements OutputTransaction {
     }
 
     private RuntimeException convert(Exception failure) {
-        return isMember
+        return owner != Owner.STANDALONE
                 ? KafkaFailure.ofMember(settings, transactionalId, failure)
                 : KafkaFailure.ofWrite(settings, transactionalId, failure);
     }
@@ -191,12 +206,13 @@ final class KafkaTransaction implements OutputTransaction {
         }
         // Closing with a timeout would wait for the response.
         producer().close(Duration.ZERO);
-        if (!hasNewOffsets) {
+        // A new producer would fence an instance that has taken over, whose commits this one has not seen.
+        if (!hasNewOffsets || owner == Owner.ELECTED) {
             throw meaning;
         }
         log.warn("{}. Checking whether the commit succeeded", meaning.getMessage());
         open();
-        CommitOutcome outcome = CommitOutcome.of(offsets, cluster.committedOffsets(applicationId));
+        CommitOutcome outcome = CommitOutcome.of(offsets, cluster.committedOffsets(applicationId, offsets.keySet()));
         log.warn("The result of the interrupted commit of {} is {}", transactionalId, outcome);
         if (outcome == CommitOutcome.ABORTED) {
             throw meaning;

@@ -1,6 +1,7 @@
 package io.splashdam.kafka;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.runtime.LogAccessFailure;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,9 @@ import org.slf4j.LoggerFactory;
  */
 final class OpenTransactions {
     private static final Logger log = LoggerFactory.getLogger(OpenTransactions.class);
+
+    /** All brokers are asked for their transactions, including one that has just failed. */
+    private static final int LIST_TIMEOUT_MS = 3_000;
 
     private final SharedAdminClient admin;
 
@@ -37,8 +42,22 @@ final class OpenTransactions {
                 .collect(Collectors.toSet());
     }
 
-    /** Aborts the open transactions on these partitions and fences their producers. */
+    /** Aborts the open transactions on these partitions and fences their producers. A failover can prevent it. */
     void abort(Set<TopicPartition> partitions) {
+        try {
+            fenceProducers(partitions);
+        } catch (LogAccessFailure e) {
+            if (!(e.getCause() instanceof RetriableException)) {
+                throw e;
+            }
+            log.info(
+                    "The transactions on {} could not be aborted yet: {}",
+                    partitions,
+                    e.getCause().getMessage());
+        }
+    }
+
+    private void fenceProducers(Set<TopicPartition> partitions) {
         Set<org.apache.kafka.common.TopicPartition> kafkaPartitions =
                 partitions.stream().map(KafkaOffsets::toKafka).collect(Collectors.toSet());
         Map<org.apache.kafka.common.TopicPartition, PartitionProducerState> states = admin.call(
@@ -54,7 +73,9 @@ final class OpenTransactions {
         }
         Collection<TransactionListing> listed = admin.call(
                 "listing the transactions on " + partitions,
-                client -> client.listTransactions(new ListTransactionsOptions().filterProducerIds(producers))
+                client -> client.listTransactions(new ListTransactionsOptions()
+                                .filterProducerIds(producers)
+                                .timeoutMs(LIST_TIMEOUT_MS))
                         .all());
         Set<String> ids =
                 listed.stream().map(TransactionListing::transactionalId).collect(Collectors.toSet());

@@ -3,17 +3,25 @@ package io.splashdam.kafka;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.runtime.LogAccessFailure;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SharedAdminClient {
     private static final Logger log = LoggerFactory.getLogger(SharedAdminClient.class);
+    private static final long BACKOFF_NS = 20_000_000;
 
     private final ClientSettings settings;
     private @Nullable Admin open;
@@ -83,12 +92,54 @@ final class SharedAdminClient {
         }
     }
 
+    /** Like {@link #call}, but repeats the request if it has reached a broker that does not know a new topic yet. */
+    <T> T callForTopics(Set<String> topics, String what, Function<Admin, KafkaFuture<T>> call) {
+        long sinceMs = InstantSource.system().millis();
+        while (true) {
+            try {
+                return call(what, call);
+            } catch (LogAccessFailure e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)
+                        || !topics.stream().allMatch(this::isKnownToController)) {
+                    throw e;
+                }
+            }
+            backOff(sinceMs, what);
+        }
+    }
+
+    /** Brokers describe topics from their own metadata, but the controller validates a creation. */
+    private boolean isKnownToController(String topic) {
+        List<NewTopic> wanted = List.of(new NewTopic(topic, 1, (short) 1));
+        try {
+            call(
+                    "looking for topic " + topic,
+                    client -> client.createTopics(wanted, new CreateTopicsOptions().validateOnly(true))
+                            .all());
+            return false;
+        } catch (LogAccessFailure e) {
+            if (LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            return e.getCause() instanceof TopicExistsException;
+        }
+    }
+
+    /** Pauses before the next attempt, or fails if the first one was more than {@code cluster.timeout.ms} ago. */
+    void backOff(long sinceMs, String what) {
+        if (InstantSource.system().millis() - sinceMs > settings.timeoutMs()) {
+            throw KafkaFailure.timeout(settings, what, null);
+        }
+        LockSupport.parkNanos(this, BACKOFF_NS);
+    }
+
     /** Returns one offset for each partition. */
     Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
         Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(KafkaOffsets.toKafka(partition), which));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        call(
+        callForTopics(
+                        partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
                         "reading the offsets of " + partitions,
                         client -> client.listOffsets(wanted, new ListOffsetsOptions(isolation))
                                 .all())

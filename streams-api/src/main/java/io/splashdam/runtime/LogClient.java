@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives an application access to the log on which it runs, for example an embedded broker or a Kafka cluster. All
@@ -143,6 +144,15 @@ public interface LogClient {
     default GroupMember member(
             String applicationId, int number, ProcessingGuarantee guarantee, GroupMember.Context context) {
         throw new IllegalStateException("Expected a log that supports groups, but this one does not");
+    }
+
+    /**
+     * Joins the election among the instances that run the same work. Returns null if this log expects only one instance.
+     *
+     * @param work identifies the work in the cluster, for example an application id
+     */
+    default @Nullable Election election(String work) {
+        return null;
     }
 
     /** Returns those of the partitions to which an open transaction has written. */

@@ -88,7 +88,7 @@ final class StartOffsets {
      */
     void checkCommitted(Set<String> topics, SubTopology part, StateStores stores) {
         if (config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
-                && logClient.committedOffsets(config.applicationId()).keySet().stream()
+                && logClient.latestCommittedOffsets(config.applicationId()).keySet().stream()
                         .noneMatch(partition -> topics.contains(partition.topic()))
                 && !TaskStores.logged(part).isEmpty()
                 && !stores.isEmpty()) {

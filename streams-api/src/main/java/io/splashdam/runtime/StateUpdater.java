@@ -138,9 +138,11 @@ public final class StateUpdater implements AutoCloseable {
 
     /** Sets the standby tasks. Their stores follow the changelogs. */
     synchronized void updateStandbys(Set<TaskId> tasks) {
-        standbys.clear();
-        standbys.addAll(tasks);
-        notifyAll();
+        if (!standbys.equals(tasks)) {
+            standbys.clear();
+            standbys.addAll(tasks);
+            notifyAll();
+        }
     }
 
     /**
@@ -150,13 +152,17 @@ public final class StateUpdater implements AutoCloseable {
     @Nullable
     RestoredTask ready() {
         synchronized (this) {
-            Throwable cause = failure;
-            if (cause instanceof Error error) {
-                throw error;
-            } else if (cause instanceof RuntimeException exception) {
-                throw exception;
-            }
+            throwIfFailed();
             return ready.poll();
+        }
+    }
+
+    /** Throws the exception with which the restoring thread has failed, if any. */
+    synchronized void throwIfFailed() {
+        if (failure instanceof Error error) {
+            throw error;
+        } else if (failure instanceof RuntimeException exception) {
+            throw exception;
         }
     }
 
@@ -390,6 +396,16 @@ public final class StateUpdater implements AutoCloseable {
             }
             reader = logClient.changelog(config.changelogTopic(store), task.partition());
             of.readers().put(store, reader);
+        }
+        if (stores.position(store) > reader.endOffset()) {
+            // The markers of the task's last commit here may still be on their way. If the changelog has really lost
+            // records,
+            // the store is rebuilt.
+            TopicPartition changelog = new TopicPartition(config.changelogTopic(store), task.partition());
+            if (stores.position(store)
+                    <= logClient.logEndOffsets(Set.of(changelog)).getOrDefault(changelog, 0L)) {
+                return;
+            }
         }
         ChangelogRestore.Outcome outcome =
                 ChangelogRestore.run(stores, store, reader, clock.millis(), RestoreProgress.NONE);

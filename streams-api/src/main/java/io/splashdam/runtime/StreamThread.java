@@ -168,6 +168,10 @@ public final class StreamThread {
             }
             return true;
         } catch (RuntimeException e) {
+            if (tasks.waitsForCluster() && !isClosing && LogAccessFailure.isTimeout(e)) {
+                log.warn("{}: waiting for the cluster: {}", thread.getName(), e.getMessage());
+                return false;
+            }
             // Damaged stores are restored when their task is opened again.
             if (!(e instanceof CommitFailure) && !DamagedStateException.isCauseOf(e)) {
                 throw e;
@@ -199,6 +203,7 @@ public final class StreamThread {
     }
 
     private void restart() {
+        tasks.onFailure();
         Throwable failure = closeResources(null);
         if (failure != null) {
             log.warn("{}: not all resources could be closed", thread.getName(), failure);
@@ -218,6 +223,16 @@ public final class StreamThread {
             endInputIfRequested();
             finishCommitIfComplete();
             engine.forwardAsyncResults();
+            if (tasks.isStandby()) {
+                if (isRunningAllTasks) {
+                    // The failures were caused by a takeover.
+                    failuresInARow = 0;
+                }
+                // The tasks get this time when they start.
+                engine.punctuate(clock.millis());
+                LockSupport.parkNanos(this, IDLE_NS);
+                continue;
+            }
             if (isPaused && !tasks.isMember()) {
                 commit();
                 LockSupport.parkNanos(this, IDLE_NS);
@@ -382,8 +397,10 @@ public final class StreamThread {
         return query(engine -> {
             KeyValueStore part = engine.store(store, partition);
             if (part == null) {
-                throw new IllegalStateException(
-                        "Partition " + partition + " of store " + store + " is not on this thread");
+                throw new IllegalStateException("Partition " + partition + " of store " + store
+                        + (tasks.isStandby()
+                                ? " is not active on this node; query the node that runs the application"
+                                : " is not on this thread"));
             }
             return query.apply(part);
         });

@@ -34,6 +34,19 @@ public interface ThreadTasks {
     /** Pauses or resumes reading. Records that have already been read wait for a commit. */
     default void pause(boolean isOn) {}
 
+    /** Returns true while another instance runs the tasks, so that there is nothing to read. */
+    default boolean isStandby() {
+        return false;
+    }
+
+    /** Returns true if the work is started again for as long as the cluster does not respond. */
+    default boolean waitsForCluster() {
+        return false;
+    }
+
+    /** Called when the work has failed and is about to be replaced. */
+    default void onFailure() {}
+
     /** Leaves the group, so that other members get the tasks at once. */
     default void leave() {}
 

@@ -90,7 +90,9 @@ final class AppStores implements StoreOpener {
     @Override
     public void onStandbyUpdated(TaskId task, String store, ChangelogRestore.Outcome outcome) {
         positions.reached(new StorePositions.TaskStore(task, store), changelog(task, store), outcome.plan());
-        if (outcome.records() > 0) {
+        if (outcome.plan() instanceof RestorePlan.Full full && full.to() > full.from()) {
+            log.info("Standby {}, store {}: restored from the beginning: {}", task, store, full.reason());
+        } else if (outcome.records() > 0) {
             log.debug("Standby {}, store {}: restored {} records", task, store, outcome.records());
         }
     }

@@ -1,6 +1,8 @@
 package io.splashdam.streams;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.runtime.ElectedTasks;
+import io.splashdam.runtime.Election;
 import io.splashdam.runtime.Engine;
 import io.splashdam.runtime.EngineConfig;
 import io.splashdam.runtime.Exchange;
@@ -11,8 +13,10 @@ import io.splashdam.runtime.HostTasks;
 import io.splashdam.runtime.LogClient;
 import io.splashdam.runtime.StandaloneTasks;
 import io.splashdam.runtime.StateDirectory;
+import io.splashdam.runtime.StateUpdater;
 import io.splashdam.runtime.StreamThread;
 import io.splashdam.runtime.TaskPlan;
+import io.splashdam.runtime.ThreadTasks;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.stores.SharedStore;
 import io.splashdam.task.TaskId;
@@ -55,6 +59,7 @@ final class AppThreads {
     private final List<ThreadShare> shares = new ArrayList<>();
     private @Nullable TaskPlan taskPlan;
     private @Nullable Members members;
+    private @Nullable Election election;
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
     private @Nullable EndOfInput endOfInput;
@@ -125,6 +130,7 @@ final class AppThreads {
             }
             return;
         }
+        election = logClient.election(config.applicationId());
         shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
         for (ThreadShare share : shares) {
             threads.add(thread(threads.size() + 1, ready, share, openStores));
@@ -154,18 +160,44 @@ final class AppThreads {
     }
 
     private StreamThread thread(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
-        EngineConfig engineConfig = engineConfig(share.taskGroup(), shares.size());
+
         return new StreamThread(
                 config.applicationId() + "-stream-" + number,
-                () -> new StandaloneTasks(
-                        new Engine(topology, ready, engineConfig, logClient, openStores),
-                        logClient.source(config.guarantee()),
-                        share.group(),
-                        share::has),
+                () -> threadTasks(number, ready, share, openStores),
                 config.commitIntervalMs(),
                 config.idleCommitIntervalMs(logClient),
                 InstantSource.system(),
                 listener);
+    }
+
+    private ThreadTasks threadTasks(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
+        EngineConfig engineConfig = engineConfig(share.taskGroup(), shares.size());
+        StandaloneTasks tasks = new StandaloneTasks(
+                new Engine(topology, ready, engineConfig, logClient, openStores),
+                logClient.source(config.guarantee()),
+                share.group(),
+                share::has);
+        if (election == null) {
+            return tasks;
+        }
+        // Standby tasks read no input, so the layout needs no partitions.
+        GroupLayout layout = new GroupLayout(topology, ready, config.applicationId(), topic -> 0);
+        StateUpdater stateUpdater = new StateUpdater(
+                config.applicationId() + "-restore-" + number,
+                topology,
+                ready,
+                engineConfig,
+                logClient,
+                openStores,
+                layout,
+                config.stateFlushIntervalMs(),
+                InstantSource.system());
+        // A takeover opens the stores again, which only those on a disk survive.
+        return new ElectedTasks(
+                tasks,
+                election,
+                stateUpdater,
+                config.store() == StoreKind.IN_MEMORY ? Set.of() : share.tasksAmong(layout.stateful()));
     }
 
     private EngineConfig engineConfig(String taskGroup, int threadCount) {
@@ -241,7 +273,7 @@ final class AppThreads {
     /** Implements {@link KafkaStreams#metadataForLocalThreads}. Thread-safe. */
     Set<ThreadMetadata> threadMetadata() {
         GroupLayout layout = instances().layout();
-        Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
+        Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(config.applicationId());
         Set<TaskId> followed = followed();
         Set<ThreadMetadata> all = new HashSet<>();
         for (StreamThread thread : threads) {
@@ -363,6 +395,9 @@ final class AppThreads {
 
     /** Releases the shared resources. Must be called only when no thread is running. */
     void releaseResources() {
+        if (election != null) {
+            election.close();
+        }
         GlobalStores all = globals;
         if (all != null) {
             all.close();

@@ -1,9 +1,12 @@
 package io.splashdam.streams;
 
 import io.splashdam.runtime.TaskPlan;
+import io.splashdam.task.TaskId;
 import io.splashdam.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Describes the tasks that one stream thread of a standalone instance runs and commits.
@@ -52,6 +55,13 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
             assigned.get(i % count).addAll(groups.get(i));
         }
         return assigned.stream().map(group -> new ThreadShare(group, 0, 1)).toList();
+    }
+
+    Set<TaskId> tasksAmong(Set<TaskId> all) {
+        return all.stream()
+                .filter(task ->
+                        has(task.partition()) && group.stream().anyMatch(part -> part.id() == task.subTopology()))
+                .collect(Collectors.toSet());
     }
 
     boolean has(int partition) {

@@ -29,7 +29,7 @@ class KafkaTransactionTest {
                 ClientSettings.of(bootstrap, Map.of()),
                 "app",
                 "app-1",
-                true,
+                KafkaTransaction.Owner.MEMBER,
                 () -> producer,
                 () -> new ConsumerGroupMetadata("app"));
         transaction.open();

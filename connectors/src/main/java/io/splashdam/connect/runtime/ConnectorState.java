@@ -7,6 +7,8 @@ public enum ConnectorState {
 
     /** The connector reads and writes records. */
     RUNNING,
+    /** Another node of the cluster runs the connector. This one takes over if that node fails. */
+    STANDBY,
 
     /** The source or sink is closed until the connector is resumed. */
     PAUSED,

@@ -3,6 +3,8 @@ package io.splashdam.connect.runtime;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.failure.FailureText;
 import io.splashdam.runtime.CommitFailure;
+import io.splashdam.runtime.Election;
+import io.splashdam.runtime.LogAccessFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.InstantSource;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
 abstract class ConnectorTask implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(ConnectorTask.class);
     private static final long FOREVER_MS = 3_600_000;
+    private static final long ELECTION_CHECK_MS = 100;
 
     /** What the user wants the connector to do. */
     private enum TargetState {
@@ -53,6 +56,7 @@ abstract class ConnectorTask implements Runnable {
     private volatile @Nullable String error;
     private Consumer<ConnectorStatus> onFailure = status -> {};
     private boolean isOpen;
+    private @Nullable Election election;
 
     ConnectorTask(String name, ConnectSettings settings, InstantSource clock, RandomGenerator random) {
         this.name = name;
@@ -64,6 +68,9 @@ abstract class ConnectorTask implements Runnable {
     }
 
     abstract boolean isSource();
+
+    /** Joins the election of the node that runs this connector. Returns null if the log has no elections. */
+    abstract @Nullable Election joinElection();
 
     /** Opens the external system and the log at the last committed offsets. */
     abstract void open() throws IOException;
@@ -139,6 +146,7 @@ abstract class ConnectorTask implements Runnable {
 
     @Override
     public final void run() {
+        election = joinElection();
         while (targetState != TargetState.STOP) {
             if (isRestartRequested) {
                 isRestartRequested = false;
@@ -158,11 +166,18 @@ abstract class ConnectorTask implements Runnable {
             }
         }
         releaseIfOpen();
+        if (election != null) {
+            election.close();
+        }
         state = ConnectorState.STOPPED;
     }
 
     private void runOnce() {
         try {
+            if (!isElected()) {
+                park(ELECTION_CHECK_MS);
+                return;
+            }
             if (!isOpen) {
                 // Set before the call, so that everything is released if it fails halfway.
                 isOpen = true;
@@ -179,11 +194,30 @@ abstract class ConnectorTask implements Runnable {
             retry(e);
         } catch (IOException | RuntimeException | Error e) {
             // Errors are caught too: otherwise the thread would end without a report.
-            fail(e);
+            if (election != null && e instanceof LogAccessFailure access && LogAccessFailure.isTimeout(access)) {
+                retry(access);
+            } else {
+                fail(e);
+            }
         }
     }
 
+    /** Returns whether the connector may work. Closes it if another node has taken over. */
+    private boolean isElected() {
+        Election.Role role = election == null ? Election.Role.ACTIVE : election.role();
+        if (role == Election.Role.STANDBY) {
+            releaseIfOpen();
+            backoff.onSuccess();
+            error = null;
+            state = ConnectorState.STANDBY;
+        }
+        return role == Election.Role.ACTIVE;
+    }
+
     private void retry(Exception failure) {
+        if (election != null) {
+            election.verify();
+        }
         releaseIfOpen();
         long notBeforeMs = failure instanceof RetriableFailure retriable ? retriable.retryAfterMs() : 0;
         long delayMs = backoff.onFailure(clock.millis(), notBeforeMs);

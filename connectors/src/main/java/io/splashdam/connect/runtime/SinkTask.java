@@ -8,6 +8,7 @@ import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
 import io.splashdam.operator.Column;
 import io.splashdam.operator.RecordBatch;
+import io.splashdam.runtime.Election;
 import io.splashdam.runtime.EndOffsetCheck;
 import io.splashdam.runtime.LogClient;
 import io.splashdam.runtime.OutputTransaction;
@@ -75,6 +76,12 @@ final class SinkTask extends ConnectorTask {
     /** Returns true if all records that the topics contain now have been written. Called by any thread. */
     boolean isWritten() {
         return new EndOffsetCheck(group, topics, logClient).isCommitted();
+    }
+
+    @Override
+    @Nullable
+    Election joinElection() {
+        return logClient.election(group + "-sink");
     }
 
     @Override

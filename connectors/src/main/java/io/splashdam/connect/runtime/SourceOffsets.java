@@ -1,5 +1,7 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.connect.RetriableFailure;
 import io.splashdam.runtime.LogClient;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.task.Outputs;
@@ -7,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceOffsets {
     private static final byte[] NOTHING = {};
+    private static final long CHECK_INTERVAL_NS = 20_000_000;
     private static final Map<String, String> TOPIC_CONFIG = Map.of("cleanup.policy", "compact");
 
     private final String topic;
@@ -42,7 +48,8 @@ final class SourceOffsets {
     }
 
     /** Returns the offsets that this connector committed last, by source partition. */
-    Map<String, String> read(LogClient logClient) {
+    Map<String, String> read(LogClient logClient, BooleanSupplier shouldWait) throws RetriableFailure {
+        awaitOpenTransactions(logClient, shouldWait);
         changed.clear();
         Map<String, String> offsets = new LinkedHashMap<>();
         try (ChangelogReader reader = logClient.changelog(topic, 0)) {
@@ -62,6 +69,18 @@ final class SourceOffsets {
             }
         }
         return offsets;
+    }
+
+    /** An open transaction of another connector hides the offsets that this one has committed after its beginning. */
+    private void awaitOpenTransactions(LogClient logClient, BooleanSupplier shouldWait) throws RetriableFailure {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        long written = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+        while (logClient.endOffset(partition) < written) {
+            if (!shouldWait.getAsBoolean()) {
+                throw new RetriableFailure("another connector has an open transaction in " + topic, null);
+            }
+            LockSupport.parkNanos(this, CHECK_INTERVAL_NS);
+        }
     }
 
     void put(String partition, @Nullable String offset) {

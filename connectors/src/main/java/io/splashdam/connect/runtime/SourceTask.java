@@ -4,6 +4,7 @@ import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
+import io.splashdam.runtime.Election;
 import io.splashdam.runtime.LogClient;
 import io.splashdam.runtime.OutputTransaction;
 import io.splashdam.runtime.ProcessingGuarantee;
@@ -61,6 +62,12 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     @Override
+    @Nullable
+    Election joinElection() {
+        return logClient.election(applicationId + "-source-" + name);
+    }
+
+    @Override
     void open() throws IOException {
         clearPending();
         SourceOffsets.createTopic(logClient, applicationId);
@@ -74,7 +81,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         transaction = opened;
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
-        source = connector.open(offsets.read(logClient));
+        source = connector.open(offsets.read(logClient, this::shouldRun));
     }
 
     @Override

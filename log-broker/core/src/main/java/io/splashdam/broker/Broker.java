@@ -14,6 +14,7 @@ import io.splashdam.coordinator.group.GroupCoordinator;
 import io.splashdam.coordinator.routing.TransactionVerifier;
 import io.splashdam.coordinator.transaction.MarkerWriter;
 import io.splashdam.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.local.ClusterClient;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.TransactionalProducers;
 import io.splashdam.log.LogDirectoryConfig;
@@ -64,6 +65,7 @@ public final class Broker implements AutoCloseable {
     private final GroupConfigChanges groupSettings;
     private final Coordinators coordinators;
     private final LocalClient client;
+    private final @Nullable ClusterClient clusterClient;
     private final Deque<AutoCloseable> toClose;
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
@@ -128,6 +130,15 @@ public final class Broker implements AutoCloseable {
             new KeyMigration(storage, image, clock.millis()).run();
         }
         coordinators.start(this::readClocks);
+        Peers peers = loaded.peers();
+        clusterClient = peers == null
+                ? null
+                : new ClusterClient(
+                        peers.clientRequests(),
+                        this::image,
+                        controller::nextProducerId,
+                        config.ring().maxBytes(),
+                        clock);
         client = new LocalClient(
                 this::image,
                 partitions,
@@ -135,7 +146,8 @@ public final class Broker implements AutoCloseable {
                 topics,
                 new CommittedOffsets(groups(), this::image),
                 new TransactionalProducers(
-                        this::image, partitions, ring, transactions(), groups(), config.transaction(), clock));
+                        this::image, partitions, ring, transactions(), groups(), config.transaction(), clock),
+                clusterClient);
 
         if (config.cleaning().isEnabled()) {
             LogCleanerThread logCleanerThread =
@@ -172,10 +184,18 @@ public final class Broker implements AutoCloseable {
     public static Broker start(
             BrokerConfig config, Disk disk, Threads threads, InstantSource clock, RandomGenerator random)
             throws IOException {
-        ControlPlane controlPlane = config.cluster() == null
-                ? null
-                : ControlPlaneFactory.load().open(config, disk, clock, new CompletableFuture<>());
+        ControlPlane controlPlane = joinCluster(config, disk, clock, new CompletableFuture<>());
         return start(config, disk, threads, clock, random, controlPlane);
+    }
+
+    /**
+     * Founds or joins the cluster that the settings describe, and blocks until that is done. Returns null for a single node.
+     *
+     * @param cancelled when it completes, the waits of this method, {@link #start} and {@link #markReady} fail
+     */
+    public static @Nullable ControlPlane joinCluster(
+            BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
+        return config.cluster() == null ? null : ControlPlaneFactory.load().open(config, disk, clock, cancelled);
     }
 
     /**
@@ -431,6 +451,9 @@ public final class Broker implements AutoCloseable {
         closed = true;
         monitoring.onStopping();
         long sinceMs = clock.millis();
+        if (clusterClient != null) {
+            clusterClient.close();
+        }
         closeQuietly(mode::beginShutdown);
         synchronized (toClose) {
             while (!toClose.isEmpty()) {

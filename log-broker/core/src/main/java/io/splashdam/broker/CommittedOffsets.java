@@ -57,7 +57,7 @@ final class CommittedOffsets implements GroupOffsets {
     }
 
     private Map<TopicPartition, Long> offsetsOf(String group, FetchOffsetsResponse response) {
-        requireCoordinator(group, response.error());
+
         if (!response.error().isNone()) {
             throw new LocalException(response.error(), "The offsets of group '" + group + "' could not be read.");
         }
@@ -94,15 +94,9 @@ final class CommittedOffsets implements GroupOffsets {
         return response.errors().isEmpty() ? ErrorCode.NONE : response.errors().get(0);
     }
 
-    private void requireCoordinator(String group, ErrorCode error) {
-        if (error == ErrorCode.NOT_COORDINATOR && image.get().isCluster()) {
-            throw LocalException.inCluster(error, "This node is not the coordinator of group '" + group + "'.");
-        }
-    }
-
     private void throwFirstError(String group, CommitResponse response) {
         for (ErrorCode error : response.errors()) {
-            requireCoordinator(group, error);
+
             if (!error.isNone()) {
                 throw new LocalException(error, "An offset of group '" + group + "' could not be committed.");
             }

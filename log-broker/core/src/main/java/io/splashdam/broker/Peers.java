@@ -4,6 +4,7 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.coordinator.routing.TransactionPeers;
 import io.splashdam.follower.LeaderConnection;
+import io.splashdam.local.BrokerRequests;
 import java.util.function.Supplier;
 
 /** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */
@@ -14,6 +15,9 @@ public interface Peers extends TransactionPeers, AutoCloseable {
      * @param brokerEpoch the epoch of this broker's registration
      */
     LeaderConnection connectToLeader(int leaderId, long brokerEpoch);
+
+    /** Returns the requests of the in-process client. */
+    BrokerRequests clientRequests();
 
     @Override
     void close();

@@ -10,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -30,7 +32,11 @@ import java.util.Map;
 public final class Splashdam implements AutoCloseable {
     private final Broker broker;
 
-    private Splashdam(Broker broker) {
+    /** The configured listeners, if they were opened at the start. */
+    private final List<ListenerFactory.Listener> listeners;
+
+    private Splashdam(Broker broker, List<ListenerFactory.Listener> listeners) {
+        this.listeners = listeners;
         this.broker = broker;
     }
 
@@ -66,6 +72,11 @@ public final class Splashdam implements AutoCloseable {
         }
     }
 
+    /** Returns a builder for a node with its data in {@code directory}, which can found or join a cluster. */
+    public static NodeBuilder node(Path directory) {
+        return new NodeBuilder(directory);
+    }
+
     /** Opens a log that keeps all data in memory and loses it when it is closed. Intended for tests and experiments. */
     public static Splashdam inMemory() {
         return inMemory(Map.of());
@@ -86,13 +97,20 @@ public final class Splashdam implements AutoCloseable {
     }
 
     private static Splashdam ready(Broker broker) throws IOException {
+        // Other brokers connect to the addresses that this one has registered.
+        return ready(broker, broker.controlPlane() != null);
+    }
+
+    static Splashdam ready(Broker broker, boolean opensListeners) throws IOException {
         ControlPlane controlPlane = broker.controlPlane();
+        List<ListenerFactory.Listener> listeners = new ArrayList<>();
         try {
-            if (controlPlane != null) {
-                // Other brokers connect to the addresses that this one has registered.
+            if (opensListeners) {
                 for (ListenerConfig listener : broker.config().network().listeners()) {
-                    broker.listen(listener);
+                    listeners.add(broker.listen(listener));
                 }
+            }
+            if (controlPlane != null) {
                 var unused = controlPlane.failure().thenRunAsync(broker::close);
             }
             broker.markReady();
@@ -100,7 +118,7 @@ public final class Splashdam implements AutoCloseable {
             broker.close();
             throw e;
         }
-        return new Splashdam(broker);
+        return new Splashdam(broker, listeners);
     }
 
     /**
@@ -114,11 +132,19 @@ public final class Splashdam implements AutoCloseable {
      * Opens a listener on the loopback interface, so that Kafka clients on this machine can connect. Requires {@code
      * splashdam-server} on the class path.
      *
+     * <p>A node of a cluster, and any node from {@link #node}, already has its configured listeners. For one of their ports,
+     * or for 0, this method only returns the address.
+     *
      * @param port the port to bind, or 0 for any free port
      * @return the value for {@code bootstrap.servers} of the clients
      * @throws UncheckedIOException if the port is in use
      */
     public String listen(int port) {
+        for (ListenerFactory.Listener open : listeners) {
+            if (port == 0 || port == open.port()) {
+                return (open.host().equals("0.0.0.0") ? "127.0.0.1" : open.host()) + ":" + open.port();
+            }
+        }
         try {
             ListenerFactory.Listener listener = broker.listen("127.0.0.1", port);
             return listener.host() + ":" + listener.port();
@@ -132,7 +158,10 @@ public final class Splashdam implements AutoCloseable {
         return broker;
     }
 
-    /** Shuts the broker down: closes the listeners, completes the appends in progress and closes the logs. */
+    /**
+     * Shuts the broker down: closes the listeners, completes the appends in progress and closes the logs. A node of a
+     * cluster first moves its leaderships to other brokers. Close the applications that run on it before.
+     */
     @Override
     public void close() {
         broker.close();

@@ -21,8 +21,8 @@ final class CommittedBatchFilter {
 
     /** Returns whether there is a transactional or control batch, so that {@link #retainCommitted} is required. */
     boolean hasTransactions(ByteBuffer batches) {
-        for (int at = 0; at < batches.limit(); at += view.sizeBytes()) {
-            if (view.wrap(batches, at).isTransactional() || view.isControl()) {
+        for (int at = 0; view.wrap(batches, at).isComplete(); at += view.sizeBytes()) {
+            if (view.isTransactional() || view.isControl()) {
                 return true;
             }
         }

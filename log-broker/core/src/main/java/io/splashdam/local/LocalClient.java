@@ -3,6 +3,7 @@ package io.splashdam.local;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.controller.Topics;
 import io.splashdam.controller.Topics.NewTopic;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends and reads records in the process of the broker, without a network connection. Thread-safe.
@@ -31,8 +33,9 @@ import java.util.function.Supplier;
  * <p>An append completes when it is as durable as its topic requires: on disk for {@code durability=fsync}. The setting
  * {@code ring.max.bytes} limits the bytes of incomplete appends. While the limit is reached, further appends block.
  *
- * <p>On a node of a cluster, the client reaches only the partitions that the node leads and the groups that it
- * coordinates. Other requests, transactions and atomic appends fail with a {@link LocalException}.
+ * <p>On a node of a cluster, the client sends its requests to the leaders and coordinators, and repeats them for up to two
+ * minutes during a failover. An append completes when all in-sync replicas have it, and a retry does not duplicate it.
+ * Its batches are appended one by one. {@link #transactional} and {@link #appendAll} are only for a single node.
  */
 public final class LocalClient {
     private final Supplier<ClusterImage> image;
@@ -41,6 +44,7 @@ public final class LocalClient {
     private final Topics topics;
     private final GroupOffsets groupOffsets;
     private final TransactionalProducers transactional;
+    private final @Nullable ClusterClient cluster;
     private final AppendCheck check = new AppendCheck();
 
     /** Creates a client from the components of a broker. Applications obtain theirs from the broker. */
@@ -50,13 +54,15 @@ public final class LocalClient {
             Ring ring,
             Topics topics,
             GroupOffsets groupOffsets,
-            TransactionalProducers transactional) {
+            TransactionalProducers transactional,
+            @Nullable ClusterClient cluster) {
+        this.cluster = cluster;
         this.transactional = transactional;
         this.image = image;
         this.partitions = partitions;
         this.ring = ring;
         this.topics = topics;
-        this.groupOffsets = groupOffsets;
+        this.groupOffsets = cluster == null ? groupOffsets : cluster;
     }
 
     /**
@@ -80,10 +86,16 @@ public final class LocalClient {
         if (!outcome.isDone() && outcome.error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
             throw new LocalException(outcome.error(), outcome.message());
         }
+        if (cluster != null) {
+            cluster.awaitTopic(topic);
+        }
         return outcome.isDone();
     }
 
     private Outcome tryCreate(String topic, int partitionCount, Map<String, String> configs) {
+        if (cluster != null) {
+            cluster.awaitFounders();
+        }
         return topics.create(new NewTopic(topic, partitionCount, -1, configs), false)
                 .join();
     }
@@ -103,6 +115,18 @@ public final class LocalClient {
     /** Returns the current metadata of the cluster: its topics, including the internal ones, and their settings. */
     public ClusterImage cluster() {
         return image.get();
+    }
+
+    /**
+     * Returns the addresses at which this node reaches the brokers of its cluster, as a value for {@code bootstrap.servers}.
+     *
+     * @throws IllegalStateException on a single node
+     */
+    public String bootstrapServers() {
+        if (cluster == null) {
+            throw new IllegalStateException("Expected a node of a cluster, but this is a single node");
+        }
+        return cluster.bootstrapServers();
     }
 
     /** Returns the number of partitions of the topic, or -1 if the topic does not exist. */
@@ -134,6 +158,9 @@ public final class LocalClient {
      * @throws LocalException as {@link #append(String, int, ByteBuffer)}
      */
     public CompletableFuture<Long> appendAsync(String topic, int partition, ByteBuffer batches) {
+        if (cluster != null) {
+            return cluster.append(new TopicPartition(topic, partition), batches);
+        }
         CompletableFuture<Long> future = new CompletableFuture<>();
         append(topic, partition, batches, new AppendCallback() {
             @Override
@@ -143,10 +170,7 @@ public final class LocalClient {
 
             @Override
             public void onRejected(ErrorCode error, String message) {
-                future.completeExceptionally(
-                        error == ErrorCode.NOT_LEADER_OR_FOLLOWER
-                                ? LocalException.notLeader(topic, partition)
-                                : new LocalException(error, message));
+                future.completeExceptionally(new LocalException(error, message));
             }
         });
         return future;
@@ -157,6 +181,19 @@ public final class LocalClient {
      * allocates no future per call. Blocks only while the ring is full.
      */
     public void append(String topic, int partition, ByteBuffer batches, AppendCallback reply) {
+        if (cluster != null) {
+            var unused = appendAsync(topic, partition, batches).whenComplete((offset, failure) -> {
+                if (failure == null) {
+                    reply.onAppended(offset, -1);
+                } else {
+                    Throwable cause = ClusterClient.causeOf(failure);
+                    reply.onRejected(
+                            cause instanceof LocalException refused ? refused.error() : ErrorCode.UNKNOWN_SERVER_ERROR,
+                            String.valueOf(cause.getMessage()));
+                }
+            });
+            return;
+        }
         Partition to = partition(topic, partition);
         check.require(to, batches);
         ring.submitAndWait(() -> ring.tryAppend(to, batches, true, reply));
@@ -206,16 +243,13 @@ public final class LocalClient {
         return transactional.init(transactionalId);
     }
 
-    /**
-     * Checks that the broker does not belong to a cluster.
-     *
-     * @param feature completes the sentence "A node of a cluster does not support …"
-     * @throws LocalException if it does
-     */
-    public void requireSingleNode(String feature) {
-        if (image.get().isCluster()) {
-            throw LocalException.inCluster(
-                    ErrorCode.INVALID_REQUEST, "A node of a cluster does not support " + feature + ".");
+    private void requireSingleNode(String feature) {
+        if (cluster != null) {
+            throw new LocalException(
+                    ErrorCode.INVALID_REQUEST,
+                    "A node of a cluster does not support " + feature
+                            + ". Use a transactional Kafka producer with bootstrap.servers=" + bootstrapServers()
+                            + ".");
         }
     }
 
@@ -226,6 +260,12 @@ public final class LocalClient {
 
     /** Returns whether the topic is compacted, and therefore refuses records without a key. */
     public boolean isCompacted(String topic) {
+        if (cluster != null) {
+            return cluster.topicOf(new TopicPartition(topic, 0))
+                    .configs()
+                    .getOrDefault("cleanup.policy", "")
+                    .contains("compact");
+        }
         return partition(topic, 0).log().config().compact();
     }
 
@@ -234,12 +274,21 @@ public final class LocalClient {
      * reader belongs to the thread that polls it.
      */
     public LocalReader reader(String topic, int partition, long fromOffset) {
+        if (cluster != null) {
+            return new LocalReader(
+                    new ClusterPartition(cluster, image, new TopicPartition(topic, partition)),
+                    fromOffset,
+                    IsolationLevel.READ_COMMITTED);
+        }
         return new LocalReader(partition(topic, partition), fromOffset, IsolationLevel.READ_COMMITTED);
     }
 
     /** Returns the log start offset of a partition: the first offset that can be read. */
     public long beginningOffset(String topic, int partition) {
-        return partition(topic, partition).startOffset();
+        return cluster == null
+                ? partition(topic, partition).startOffset()
+                : cluster.offset(
+                        new TopicPartition(topic, partition), BrokerRequests.EARLIEST, IsolationLevel.READ_COMMITTED);
     }
 
     /**
@@ -249,7 +298,12 @@ public final class LocalClient {
      * @throws LocalException if reading from the disk fails
      */
     public long offsetForTime(String topic, int partition, long timestampMs) {
-        Partition requested = withCurrentOffsets(topic, partition);
+        if (cluster != null) {
+            long found = cluster.offset(
+                    new TopicPartition(topic, partition), Math.max(0, timestampMs), IsolationLevel.READ_COMMITTED);
+            return found < 0 ? endOffset(topic, partition) : found;
+        }
+        Partition requested = partition(topic, partition);
         try {
             TimestampedOffset found = requested.offsetForTime(timestampMs, IsolationLevel.READ_COMMITTED);
             return found == null ? requested.readableEnd(IsolationLevel.READ_COMMITTED) : found.offset();
@@ -263,12 +317,12 @@ public final class LocalClient {
 
     /** Returns the last stable offset of a partition: the end of what a {@code read_committed} reader can read. */
     public long endOffset(String topic, int partition) {
-        return withCurrentOffsets(topic, partition).readableEnd(IsolationLevel.READ_COMMITTED);
+        return readableEnd(topic, partition, IsolationLevel.READ_COMMITTED);
     }
 
     /** Returns the high watermark of a partition: the end of what a {@code read_uncommitted} reader can read. */
     public long highWatermark(String topic, int partition) {
-        return withCurrentOffsets(topic, partition).readableEnd(IsolationLevel.READ_UNCOMMITTED);
+        return readableEnd(topic, partition, IsolationLevel.READ_UNCOMMITTED);
     }
 
     /**
@@ -279,7 +333,9 @@ public final class LocalClient {
      *     high watermark or the disk fails
      */
     public CompletableFuture<Long> deleteRecordsBefore(String topic, int number, long offset) {
-        requireSingleNode("deleting records in its own process");
+        if (cluster != null) {
+            return cluster.deleteRecords(new TopicPartition(topic, number), offset);
+        }
         Partition partition = partition(topic, number);
         CompletableFuture<Long> future = new CompletableFuture<>();
         ring.run(nowMs -> {
@@ -308,15 +364,10 @@ public final class LocalClient {
         return groupOffsets;
     }
 
-    /** Returns a partition whose end offsets are not lower than those that an earlier leader has reported (KIP-207). */
-    private Partition withCurrentOffsets(String topic, int number) {
-        Partition partition = partition(topic, number);
-        if (!partition.isHighWatermarkCurrent()) {
-            throw LocalException.inCluster(
-                    ErrorCode.OFFSET_NOT_AVAILABLE,
-                    "The new leader of " + partition + " does not know its end offset yet.");
-        }
-        return partition;
+    private long readableEnd(String topic, int partition, IsolationLevel isolation) {
+        return cluster == null
+                ? partition(topic, partition).readableEnd(isolation)
+                : cluster.offset(new TopicPartition(topic, partition), BrokerRequests.LATEST, isolation);
     }
 
     private Partition partition(String topic, int number) {

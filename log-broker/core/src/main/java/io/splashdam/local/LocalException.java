@@ -1,6 +1,8 @@
 package io.splashdam.local;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.TopicImage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if the broker rejects an append, a read or another request of the in-process client. The message explains the
@@ -17,18 +19,13 @@ public final class LocalException extends RuntimeException {
         this.error = error;
     }
 
-    /** Creates the exception for a request that a node of a cluster cannot serve in its own process. */
-    public static LocalException inCluster(ErrorCode error, String problem) {
+    static LocalException unknownPartition(String topic, @Nullable TopicImage found, int number) {
         return new LocalException(
-                error,
-                problem
-                        + " Connect with the cluster's bootstrap address (bootstrap.servers) instead of the embedded client.");
-    }
-
-    static LocalException notLeader(String topic, int partition) {
-        return inCluster(
-                ErrorCode.NOT_LEADER_OR_FOLLOWER,
-                "This node is not the leader of " + topic + "-" + partition + ", or its leader epoch has ended.");
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                found == null
+                        ? "There is no topic '" + topic + "'. Create it first."
+                        : "Topic '" + topic + "' has partitions 0 to " + (found.partitions() - 1) + ", not " + number
+                                + ".");
     }
 
     /** Returns the error code that a Kafka client would receive. */

@@ -1,14 +1,10 @@
 package io.splashdam.local;
 
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.log.OffsetOutOfRangeException;
-import io.splashdam.log.segment.LogSlice;
 import io.splashdam.partition.IsolationLevel;
 import io.splashdam.partition.Partition;
 import io.splashdam.partition.ProgressListener;
 import io.splashdam.record.BatchView;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -22,11 +18,11 @@ import java.util.concurrent.locks.LockSupport;
 public final class LocalReader implements AutoCloseable, ProgressListener {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-    private final Partition partition;
+    private final ReadablePartition partition;
     private final IsolationLevel isolationLevel;
     private final BatchView view = new BatchView();
     private final CommittedBatchFilter committed = new CommittedBatchFilter();
-    private ByteBuffer buffer = NOTHING;
+
     private long position;
     private boolean isPaused;
     private volatile boolean wokenUp;
@@ -34,6 +30,10 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
 
     /** Creates a reader whose first record is the one at {@code fromOffset}. */
     public LocalReader(Partition partition, long fromOffset, IsolationLevel isolationLevel) {
+        this(new StoredPartition(partition, isolationLevel), fromOffset, isolationLevel);
+    }
+
+    LocalReader(ReadablePartition partition, long fromOffset, IsolationLevel isolationLevel) {
         this.partition = partition;
         this.position = fromOffset;
         this.isolationLevel = isolationLevel;
@@ -42,12 +42,12 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
 
     /** Returns the name of the topic. */
     public String topic() {
-        return partition.topic();
+        return partition.name().topic();
     }
 
     /** Returns the partition number. */
     public int partition() {
-        return partition.number();
+        return partition.name().partition();
     }
 
     /** Returns the offset of the next record to read. */
@@ -62,7 +62,7 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
 
     /** Returns whether there are no more records to read at the moment. */
     public boolean isAtEnd() {
-        return position >= partition.readableEnd(isolationLevel);
+        return !partition.hasRecordsFrom(position);
     }
 
     /**
@@ -74,27 +74,16 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
      *
      * @param maxBytes the maximum size of the result; a single larger batch is returned anyway
      * @param timeoutMs the time to wait for records, or 0 to return at once
-     * @throws LocalException if the position is outside the log, the topic has been deleted, or the leader has changed
+     * @throws LocalException if the position is outside the log, or the topic has been deleted
      */
     public ByteBuffer poll(int maxBytes, long timeoutMs) {
         if (isAtEnd() && timeoutMs > 0) {
             awaitProgress(timeoutMs);
         }
-        requireOpen();
-        ByteBuffer batches = isAtEnd() ? NOTHING : read(maxBytes);
-        if (partition.isReplicated()) {
-            // The log may be truncated as soon as the partition is closed.
-            requireOpen();
-        }
-        return batches;
-    }
-
-    private void requireOpen() {
         if (partition.isClosed()) {
-            throw partition.isReplicated()
-                    ? LocalException.notLeader(topic(), partition())
-                    : new LocalException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, partition + " has been deleted.");
+            throw new LocalException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, partition.name() + " has been deleted.");
         }
+        return isAtEnd() ? NOTHING : read(maxBytes);
     }
 
     private void awaitProgress(long timeoutMs) {
@@ -104,7 +93,7 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
         try {
             long leftNs = timeoutMs * 1_000_000;
             while (isAtEnd() && !wokenUp && !partition.isClosed() && leftNs > 0) {
-                LockSupport.parkNanos(this, leftNs);
+                LockSupport.parkNanos(this, Math.min(leftNs, partition.checkIntervalNs()));
                 leftNs = deadlineNs - System.nanoTime();
             }
         } finally {
@@ -132,14 +121,16 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
      */
     public static void awaitAny(List<LocalReader> readers, long timeoutMs) {
         long deadlineNs = System.nanoTime() + timeoutMs * 1_000_000;
+        long intervalNs = Long.MAX_VALUE;
         for (LocalReader reader : readers) {
+            intervalNs = Math.min(intervalNs, reader.partition.checkIntervalNs());
             reader.waiting = Thread.currentThread();
             reader.partition.addProgressListener(reader);
         }
         try {
             long leftNs = timeoutMs * 1_000_000;
             while (leftNs > 0 && !isAnyReady(readers)) {
-                LockSupport.parkNanos(readers, leftNs);
+                LockSupport.parkNanos(readers, Math.min(leftNs, intervalNs));
                 leftNs = deadlineNs - System.nanoTime();
             }
         } finally {
@@ -161,42 +152,17 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
     }
 
     private ByteBuffer read(int maxBytes) {
-        try {
-            LogSlice slice = partition.read(position, maxBytes, isolationLevel, true);
-            try {
-                ByteBuffer read = load(slice);
-                if (isolationLevel == IsolationLevel.READ_COMMITTED && committed.hasTransactions(buffer)) {
-                    committed.retainCommitted(buffer, slice.abortedTransactions());
-                    read = buffer.duplicate();
-                }
-                return read;
-            } finally {
-                slice.release();
-            }
-        } catch (OffsetOutOfRangeException e) {
-            throw new LocalException(ErrorCode.OFFSET_OUT_OF_RANGE, String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        FetchedBatches fetched = partition.read(position, maxBytes);
+        ByteBuffer batches = fetched.batches();
+        position = wholeBatches(batches);
+        if (isolationLevel == IsolationLevel.READ_COMMITTED && committed.hasTransactions(batches)) {
+            committed.retainCommitted(batches, fetched.aborted());
         }
-    }
-
-    private ByteBuffer load(LogSlice slice) throws IOException {
-        if (slice.isEmpty()) {
-            buffer.limit(0);
-            return NOTHING;
-        }
-        if (buffer.capacity() < slice.bytes()) {
-            buffer = ByteBuffer.allocate(slice.bytes());
-        }
-        buffer.clear().limit(slice.bytes());
-        slice.readInto(buffer);
-        buffer.flip();
-        position = wholeBatches();
-        return buffer.duplicate();
+        return batches;
     }
 
     /** Limits the buffer to its complete batches, and returns the offset after the last one. */
-    private long wholeBatches() {
+    private long wholeBatches(ByteBuffer buffer) {
         int end = 0;
         long next = position;
         while (view.wrap(buffer, end).isComplete()) {
@@ -221,6 +187,5 @@ public final class LocalReader implements AutoCloseable, ProgressListener {
     @Override
     public void close() {
         partition.removeProgressListener(this);
-        buffer = NOTHING;
     }
 }

@@ -122,17 +122,8 @@ public final class TransactionalProducers {
     static Partition partitionOf(ClusterImage image, Partitions partitions, String topic, int number) {
         TopicImage found = image.topic(topic);
         Partition partition = found == null ? null : partitions.leader(found.id(), number);
-        boolean exists = found != null && number >= 0 && number < found.partitions();
-        if (image.isCluster() && exists && (partition == null || partition.isClosed())) {
-            throw LocalException.notLeader(topic, number);
-        }
         if (partition == null) {
-            throw new LocalException(
-                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-                    found == null
-                            ? "There is no topic '" + topic + "'. Create it first."
-                            : "Topic '" + topic + "' has partitions 0 to " + (found.partitions() - 1) + ", not "
-                                    + number + ".");
+            throw LocalException.unknownPartition(topic, found, number);
         }
         return partition;
     }

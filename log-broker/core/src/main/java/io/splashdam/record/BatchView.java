@@ -240,6 +240,11 @@ public final class BatchView {
     /** Writes the producer's fields into the header, marks the batch as transactional, and updates the checksum. */
     public void stampTransaction(long producerId, short producerEpoch, int baseSequence) {
         buffer.putShort(at + ATTRIBUTES, (short) (attributes() | TRANSACTIONAL_BIT));
+        stampProducer(producerId, producerEpoch, baseSequence);
+    }
+
+    /** Makes this the batch of an idempotent producer, and updates the checksum. */
+    public void stampProducer(long producerId, short producerEpoch, int baseSequence) {
         buffer.putLong(at + PRODUCER_ID, producerId);
         buffer.putShort(at + PRODUCER_EPOCH, producerEpoch);
         buffer.putInt(at + BASE_SEQUENCE, baseSequence);

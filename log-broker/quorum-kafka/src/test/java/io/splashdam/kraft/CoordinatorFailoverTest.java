@@ -8,7 +8,6 @@ import io.splashdam.broker.Broker;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.TransactionVersion;
 import io.splashdam.local.LocalClient;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,21 +90,17 @@ class CoordinatorFailoverTest {
     }
 
     @Test
-    void theEmbeddedClientNamesTheRemedyForWhatANodeCannotServe() {
+    void theEmbeddedClientNamesTheRemedyForTransactions() {
         ClusterImage image = cluster.broker(1).image();
         int follower = image.partition(image.topic(TOPIC), 0).replicas().get(1);
         LocalClient client = cluster.broker(follower).client();
         List<Runnable> requests = List.of(
                 () -> client.transactional(TRANSACTIONAL_ID),
-                () -> client.appendAll(List.of()).join(),
-                () -> client.append(TOPIC, 0, ByteBuffer.allocate(0)),
-                () -> client.reader(TOPIC, 0, 0),
-                () -> client.endOffset(TOPIC, 0),
-                () -> client.deleteRecordsBefore(TOPIC, 0, 0).join(),
-                () -> client.groupOffsets().committed(GROUP).join());
+                () -> client.appendAll(List.of()).join());
 
         assertThat(requests)
-                .allSatisfy(request -> assertThatThrownBy(request::run).hasMessageContaining("bootstrap address"));
+                .allSatisfy(
+                        request -> assertThatThrownBy(request::run).hasMessageContaining(cluster.address(follower)));
     }
 
     /** Aborts one transaction and commits one for each coordinator, which is named by its topic. */

@@ -21,6 +21,7 @@ import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ReplicationConfig;
 import io.splashdam.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.follower.LeaderConnection;
+import io.splashdam.local.BrokerRequests;
 import io.splashdam.net.Buffers;
 import io.splashdam.shaded.kafka.common.message.AddPartitionsToTxnResponseData;
 import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersResponseData;
@@ -29,11 +30,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -106,12 +109,31 @@ public final class NetworkPeers implements Peers {
                         TransactionMessages.results(transactions, (AddPartitionsToTxnResponseData) response));
     }
 
+    @Override
+    public BrokerRequests clientRequests() {
+        return new ClientRequests(this);
+    }
+
+    /** Returns the addresses of all registered brokers. */
+    List<Node> addresses() {
+        return Objects.requireNonNull(image.get().membership()).brokers().values().stream()
+                .map(broker -> broker.listeners().get(listener))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     /**
      * Sends a request whose response has no records. Fails with an {@link IOException} if the broker is offline or does not
      * respond in time. The request is not repeated.
      */
     CompletableFuture<ApiMessage> send(int brokerId, ApiMessage request, short maxVersion) {
+        return send(brokerId, request, maxVersion, response -> response);
+    }
+
+    /** Sends a request, and converts its response while the records in it are still valid. */
+    <T> CompletableFuture<T> send(int brokerId, ApiMessage request, short maxVersion, Function<ApiMessage, T> convert) {
         CompletableFuture<ApiMessage> future = new CompletableFuture<>();
+        CompletableFuture<T> converted = future.thenApply(convert);
         shared.compute(
                         new Destination(brokerId, request.apiKey()),
                         (to, known) -> known == null || known.isClosed() ? connect(brokerId) : known)
@@ -120,7 +142,7 @@ public final class NetworkPeers implements Peers {
                         maxVersion,
                         (response, frame) -> future.complete(response),
                         reason -> future.completeExceptionally(new IOException("broker " + brokerId + ": " + reason))));
-        return future;
+        return converted;
     }
 
     private PeerConnection connect(int brokerId) {

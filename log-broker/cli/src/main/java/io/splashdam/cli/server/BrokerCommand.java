@@ -100,7 +100,7 @@ public final class BrokerCommand implements Callable<Integer> {
     }
 
     private void runBroker(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
-        ControlPlane controlPlane = config.cluster() == null ? null : joinCluster(config, data, stopped);
+        ControlPlane controlPlane = joinCluster(config, data, stopped);
         try (Broker broker = start(config, data, controlPlane)) {
             List<Listener> listeners = listen(broker, config);
             for (ListenerConfig listener : config.network().listeners()) {
@@ -119,9 +119,9 @@ public final class BrokerCommand implements Callable<Integer> {
         }
     }
 
-    private static ControlPlane joinCluster(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
+    private static @Nullable ControlPlane joinCluster(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
         try {
-            return ControlPlaneFactory.load().open(config, disk(data), InstantSource.system(), stopped);
+            return Broker.joinCluster(config, disk(data), InstantSource.system(), stopped);
         } catch (IOException e) {
             throw failure("", e);
         }

@@ -9,6 +9,7 @@ import io.splashdam.follower.LeaderConnection;
 import io.splashdam.follower.LeaderConnection.Diverged;
 import io.splashdam.follower.LeaderConnection.OutOfRange;
 import io.splashdam.follower.LeaderConnection.Position;
+import io.splashdam.local.BrokerRequests;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -111,4 +112,9 @@ final class SimulatedPeers implements Peers {
 
     @Override
     public void close() {}
+
+    @Override
+    public BrokerRequests clientRequests() {
+        throw new UnsupportedOperationException("A simulated broker has no in-process client");
+    }
 }
