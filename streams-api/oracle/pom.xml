@@ -14,6 +14,9 @@
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.tools.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -36,6 +37,8 @@ final class NodeProcess {
     private final int port = freePort();
     private final int controllerPort = freePort();
     private Product product;
+    private String host = "127.0.0.1";
+    private UnaryOperator<List<String>> launcher = UnaryOperator.identity();
     private Process process;
     private int logCharsAtStart;
     private boolean isUp;
@@ -53,11 +56,17 @@ final class NodeProcess {
         List<String> command = product.command(this, cluster);
         command.addAll(command.indexOf("-cp"), List.of(javaOptions));
         logCharsAtStart = log().length();
-        process = new ProcessBuilder(command)
+        process = new ProcessBuilder(launcher.apply(command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
                 .start();
         isUp = true;
+    }
+
+    /** Changes the address and the command of the following processes. */
+    void runAt(String newHost, UnaryOperator<List<String>> newLauncher) {
+        host = newHost;
+        launcher = newLauncher;
     }
 
     void awaitReady() {
@@ -168,11 +177,11 @@ final class NodeProcess {
     }
 
     String address() {
-        return "127.0.0.1:" + port;
+        return host + ":" + port;
     }
 
     String controllerAddress() {
-        return "127.0.0.1:" + controllerPort;
+        return host + ":" + controllerPort;
     }
 
     Path data() {
@@ -187,7 +196,7 @@ final class NodeProcess {
         return cluster.directory().resolve(id + ".log");
     }
 
-    private String log() throws IOException {
+    String log() throws IOException {
         return Files.exists(logFile()) ? Files.readString(logFile(), ISO_8859_1) : "";
     }
 
