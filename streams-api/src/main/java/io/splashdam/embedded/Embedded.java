@@ -51,6 +51,7 @@ public final class Embedded implements LogClient {
      * Returns the connection of an application to this broker.
      *
      * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node ignores them.
+     *     The security settings of the node apply unless they are replaced here.
      * @throws StartFailure if the broker belongs to a cluster, and {@code kafka-clients} is not on the class path
      */
     public static LogClient on(Splashdam splashdam, Map<String, ?> clientConfig) {
@@ -72,7 +73,9 @@ public final class Embedded implements LogClient {
             throw new StartFailure(
                     "Cannot run an application on a node of a cluster: kafka-clients 4.1 or later is not on the class path. Add the dependency org.apache.kafka:kafka-clients.");
         }
-        return KafkaCluster.inNode(client.cluster().nodeId(), client.bootstrapServers(), clientConfig);
+        Map<String, Object> settings = new HashMap<>(client.clientSettings());
+        settings.putAll(clientConfig);
+        return KafkaCluster.inNode(client.cluster().nodeId(), client.bootstrapServers(), settings);
     }
 
     @Override

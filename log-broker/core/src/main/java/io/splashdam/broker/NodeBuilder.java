@@ -115,7 +115,8 @@ public final class NodeBuilder {
      *     dependency is missing, or the timeout expires. The message is a single line with a remedy.
      */
     public Splashdam open() {
-        BrokerConfig config = sources.cluster(quorum, join).load();
+        BrokerConfig config =
+                sources.cluster(quorum, join).securityOf(directory).load();
         ClusterConfig cluster = config.cluster();
         if (cluster != null && !cluster.isBroker()) {
             throw new ConfigException(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says how each listener of a node is protected, and how the node logs in to others. Immutable. */
@@ -194,6 +195,10 @@ public final class AuthenticationConfig {
         ListenerScope scope = scope(listener);
         if (protocol(listener).hasTls()) {
             client.putAll(stores(listener));
+            // Unlike this broker, Kafka's client does not infer the type of a store that is given as text.
+            Stream.of("ssl.keystore.", "ssl.truststore.")
+                    .filter(store -> client.containsKey(store + "key") || client.containsKey(store + "certificates"))
+                    .forEach(store -> client.put(store + "type", KeyStoreConfig.PEM));
             client.put(
                     AuthenticationSettings.ENDPOINT_IDENTIFICATION.name(),
                     scope.text(AuthenticationSettings.ENDPOINT_IDENTIFICATION));

@@ -17,6 +17,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public final class BrokerConfigSources {
     private final Map<String, SourcedValue> environment = new HashMap<>();
     private final Map<String, SourcedValue> flags = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
-    private @Nullable Path defaultDirectory;
+    private @Nullable Function<Map<String, String>, Path> dataDirectory;
 
     private boolean hasQuorumFlag;
 
@@ -178,13 +179,18 @@ public final class BrokerConfigSources {
         return this;
     }
 
-    /**
-     * Adds the settings of a secured data directory, with the lowest precedence.
-     *
-     * @param byDefault the data directory if the settings name none
-     */
+    /** Adds the settings of a secured data directory, with the lowest precedence. */
+    public BrokerConfigSources securityOf(Path data) {
+        dataDirectory = values -> data;
+        return this;
+    }
+
+    /** Does the same as {@link #securityOf} for the directory of {@code log.dirs}, or else for {@code byDefault}. */
     public BrokerConfigSources securityOfDataDirectory(Path byDefault) {
-        defaultDirectory = byDefault;
+        dataDirectory = values -> {
+            String data = BrokerConfig.dataDirectory(new Settings(values));
+            return data == null ? byDefault : Path.of(data.strip());
+        };
         return this;
     }
 
@@ -228,12 +234,8 @@ public final class BrokerConfigSources {
         if (hasQuorumFlag && (roles.isEmpty() || Set.copyOf(roles).equals(Set.of("broker", "controller")))) {
             values.put(Roles.KEY, Roles.BY_QUORUM);
         }
-        if (defaultDirectory == null) {
-            return BrokerConfig.of(values, origins, notes, machine);
-        }
-        String data = BrokerConfig.dataDirectory(new Settings(values));
         Map<String, String> all =
-                SecurityDirectory.addTo(values, data == null ? defaultDirectory : Path.of(data.strip()));
+                dataDirectory == null ? values : SecurityDirectory.addTo(values, dataDirectory.apply(values));
         for (String key : all.keySet()) {
             origins.putIfAbsent(key, SecurityDirectory.SETTINGS);
         }

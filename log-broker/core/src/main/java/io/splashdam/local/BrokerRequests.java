@@ -21,6 +21,9 @@ public interface BrokerRequests {
     /** Returns the addresses of all registered brokers, separated by commas. */
     String bootstrapServers();
 
+    /** Returns the security settings with which a Kafka client connects to those addresses as this node. */
+    Map<String, String> clientSettings();
+
     /** Appends one batch with {@code acks=all}. Completes with its base offset. */
     CompletableFuture<Long> produce(int brokerId, TopicPartition partition, ByteBuffer batch);
 

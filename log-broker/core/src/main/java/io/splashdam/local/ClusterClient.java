@@ -55,6 +55,10 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
         this.appends = new ClusterAppends(producerIds, this::produce, maxBytes);
     }
 
+    Map<String, String> clientSettings() {
+        return requests.clientSettings();
+    }
+
     String bootstrapServers() {
         return requests.bootstrapServers();
     }

@@ -129,6 +129,14 @@ public final class LocalClient {
         return cluster.bootstrapServers();
     }
 
+    /**
+     * Returns the security settings with which a Kafka client connects to {@link #bootstrapServers} as this node. They
+     * contain its credentials, so do not log them. They are empty on a single node.
+     */
+    public Map<String, String> clientSettings() {
+        return cluster == null ? Map.of() : cluster.clientSettings();
+    }
+
     /** Returns the number of partitions of the topic, or -1 if the topic does not exist. */
     public int partitionCount(String topic) {
         TopicImage found = image.get().topic(topic);

@@ -48,9 +48,16 @@ final class ClientRequests implements BrokerRequests {
     private static final int REPLICATION_TIMEOUT_MS = 10_000;
 
     private final NetworkPeers peers;
+    private final Map<String, String> clientSettings;
 
-    ClientRequests(NetworkPeers peers) {
+    ClientRequests(NetworkPeers peers, Map<String, String> clientSettings) {
         this.peers = peers;
+        this.clientSettings = Map.copyOf(clientSettings);
+    }
+
+    @Override
+    public Map<String, String> clientSettings() {
+        return clientSettings;
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class NetworkPeers implements Peers {
     private final ReplicationConfig replication;
     private final String listener;
     private final ClientSecurity security;
+    private final Map<String, String> clientSettings;
     private final Supplier<ClusterImage> image;
     private final EventLoopGroup loops;
     private final Bootstrap bootstrap;
@@ -81,6 +82,7 @@ public final class NetworkPeers implements Peers {
 
     private NetworkPeers(BrokerConfig config, String listener, Supplier<ClusterImage> image, ClientSecurity security) {
         this.security = security;
+        this.clientSettings = config.authentication().clientSettings(listener);
         this.nodeId = config.nodeId();
         this.replication = config.replication();
         this.listener = listener;
@@ -124,7 +126,7 @@ public final class NetworkPeers implements Peers {
 
     @Override
     public BrokerRequests clientRequests() {
-        return new ClientRequests(this);
+        return new ClientRequests(this, clientSettings);
     }
 
     /** Returns the addresses of all registered brokers. */

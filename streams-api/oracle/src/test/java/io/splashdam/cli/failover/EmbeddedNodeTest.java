@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.cli.CommandRun;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.dsl.Consumed;
 import io.splashdam.dsl.StreamsBuilder;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +61,18 @@ class EmbeddedNodeTest {
             }
         }
         assertThat(rebuilds).isEmpty();
+    }
+
+    @Test
+    @Tag("soak")
+    void anApplicationOnSecuredNodesNeedsNoSettings() throws Exception {
+        String first = directory.resolve("1").toString();
+        assertThat(CommandRun.of("secure", "--data", first).exitCode()).isZero();
+        assertThat(CommandRun.of("secure", "--data", directory.resolve("2").toString(), "--from", first)
+                        .exitCode())
+                .isZero();
+
+        anApplicationKeepsItsStateInAClusterAndMovesToAnotherNode();
     }
 
     @Test
