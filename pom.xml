@@ -108,6 +108,8 @@
     <source.plugin.version>3.4.0</source.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
+    <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
+    <dependency.check.version>12.1.8</dependency.check.version>
     <central.plugin.version>0.12.0</central.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->

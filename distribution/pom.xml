@@ -97,6 +97,58 @@
   </build>
   <profiles>
     <profile>
+      <!-- Lists what is shipped, and checks it for known vulnerabilities: docs/releasing.md. -->
+      <id>release</id>
+      <!-- splashdam-quorum-kafka contains relocated classes of these jars, which no tool would recognize. -->
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.version}</version><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.version}</version><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>${cyclonedx.plugin.version}</version>
+            <executions><execution><id>sbom</id><phase>prepare-package</phase><goals><goal>makeBom</goal></goals></execution></executions>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom.cdx</outputName>
+              <skipAttach>true</skipAttach>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.owasp</groupId><artifactId>dependency-check-maven</artifactId><version>${dependency.check.version}</version>
+            <executions><execution><id>scan</id><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
+            <configuration>
+              <failBuildOnCVSS>7</failBuildOnCVSS>
+              <nvdApiKeyEnvironmentVariable>NVD_API_KEY</nvdApiKeyEnvironmentVariable>
+              <ossindexAnalyzerEnabled>false</ossindexAnalyzerEnabled>
+              <assemblyAnalyzerEnabled>false</assemblyAnalyzerEnabled>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Builds the .tar.gz, the .zip and the Debian package, which take longer than the folder. -->
       <id>dist</id>
       <properties>
@@ -144,7 +196,7 @@
                 </data>
                 <data>
                   <type>directory</type><src>${project.build.directory}/splashdam-${project.version}</src>
-                  <includes>docs/*.md,CHANGELOG.md,NOTICE,THIRD-PARTY.txt</includes>
+                  <includes>docs/*.md,CHANGELOG.md,NOTICE,THIRD-PARTY.txt,sbom.cdx.json</includes>
                   <mapper><type>perm</type><prefix>/usr/share/doc/splashdam</prefix></mapper>
                 </data>
                 <data>

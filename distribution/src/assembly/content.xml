@@ -7,7 +7,7 @@
     <fileSet><directory>${project.basedir}/src/config</directory><outputDirectory>config</outputDirectory></fileSet>
     <fileSet>
       <directory>${project.build.directory}</directory><outputDirectory>/</outputDirectory>
-      <includes><include>THIRD-PARTY.txt</include></includes>
+      <includes><include>THIRD-PARTY.txt</include><include>sbom.cdx.json</include></includes>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/src/container</directory><outputDirectory>container</outputDirectory>
