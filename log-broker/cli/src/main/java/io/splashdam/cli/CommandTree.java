@@ -17,6 +17,8 @@ import io.splashdam.cli.quotas.QuotasCommand;
 import io.splashdam.cli.reassign.ReassignCommand;
 import io.splashdam.cli.records.ConsumeCommand;
 import io.splashdam.cli.records.ProduceCommand;
+import io.splashdam.cli.secure.SecureCommand;
+import io.splashdam.cli.secure.UsersCommand;
 import io.splashdam.cli.server.BrokerCommand;
 import io.splashdam.cli.shell.CommandShell;
 import io.splashdam.cli.shell.Terminal;
@@ -93,6 +95,8 @@ final class CommandTree {
         commands.put("reassign", ReassignCommand::new);
         commands.put("elect-leaders", ElectLeadersCommand::new);
         commands.put("dump-log", DumpLogCommand::new);
+        commands.put("secure", SecureCommand::new);
+        commands.put("users", UsersCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("apply", ApplyCommand::new);

@@ -36,6 +36,7 @@ public final class BrokerConfig {
     private final ConsoleConfig console;
     private final TransactionConfig transaction;
     private final @Nullable ClusterConfig cluster;
+    private final AuthenticationConfig authentication;
 
     private BrokerConfig(Settings settings, Map<String, String> foreign, List<String> warnings, Machine machine) {
         this.settings = settings;
@@ -53,6 +54,7 @@ public final class BrokerConfig {
         this.console = ConsoleConfig.of(settings);
         this.transaction = TransactionConfig.of(settings);
         this.cluster = cluster(settings, foreign, Listeners.of(settings, foreign));
+        this.authentication = authentication(settings, foreign);
         if (cluster != null && cluster.controllerListener() != null) {
             authorizer().checkForController();
         }
@@ -87,7 +89,7 @@ public final class BrokerConfig {
         Map<String, String> known = new HashMap<>();
         Map<String, String> foreign = new TreeMap<>();
         new TreeMap<>(given).forEach((key, value) -> {
-            Setting setting = BrokerSettings.all().get(key);
+            Setting setting = BrokerSettings.find(key);
             if (setting != null) {
                 problems.check(() -> known.put(key, setting.canonical(value)));
             } else {
@@ -102,6 +104,7 @@ public final class BrokerConfig {
         List<String> warnings = new ArrayList<>(notes);
         warnings.addAll(AuthorizerConfig.of(settings).warnings());
         warnings.addAll(KafkaConfigWarnings.of(foreign, Listeners.of(settings, foreign)));
+        warnings.addAll(authentication(settings, foreign).warnings());
         return new BrokerConfig(
                 Roles.of(foreign) == Roles.SINGLE_NODE ? settings : withClusterDefaults(known),
                 foreign,
@@ -122,7 +125,7 @@ public final class BrokerConfig {
             Settings settings, Map<String, String> foreign, Machine machine, ConfigProblems problems) {
         problems.check(() -> nodeId(settings));
         problems.check(() -> dataDirectory(settings));
-        problems.check(() -> cluster(settings, foreign, Listeners.of(settings, foreign)));
+        problems.check(() -> authentication(settings, foreign).check());
         problems.check(() -> NetworkConfig.limits(settings, machine));
         problems.check(() -> RingConfig.of(settings));
         problems.check(() -> QuotaConfig.of(settings));
@@ -161,7 +164,7 @@ public final class BrokerConfig {
 
     private static void checkForeign(String key, String value) {
         if (!KafkaKeys.isKnown(key)) {
-            throw new ConfigException(key, value, unknown(key));
+            throw new ConfigException(key, KafkaKeys.isSecret(key) ? Secret.HIDDEN : value, unknown(key));
         }
         String refusal = KafkaKeys.refusal(key, value);
         if (refusal != null) {
@@ -206,6 +209,11 @@ public final class BrokerConfig {
         return Roles.of(foreign) == Roles.SINGLE_NODE ? null : new ClusterConfig(settings, foreign, listeners);
     }
 
+    private static AuthenticationConfig authentication(Settings settings, Map<String, String> foreign) {
+        Listeners listeners = Listeners.of(settings, foreign);
+        return new AuthenticationConfig(settings, foreign, listeners, cluster(settings, foreign, listeners));
+    }
+
     private static int nodeId(Settings settings) {
         int nodeId = settings.int32(BrokerSettings.NODE_ID);
         int brokerId = settings.int32(BrokerSettings.BROKER_ID);
@@ -216,7 +224,7 @@ public final class BrokerConfig {
         return nodeId;
     }
 
-    private static @Nullable String dataDirectory(Settings settings) {
+    static @Nullable String dataDirectory(Settings settings) {
         String given = settings.text(BrokerSettings.LOG_DIRS);
         if (given == null || given.isEmpty()) {
             String one = settings.text(BrokerSettings.LOG_DIR);
@@ -270,6 +278,11 @@ public final class BrokerConfig {
     /** Returns the settings of the cluster, or null if this is a single node. */
     public @Nullable ClusterConfig cluster() {
         return cluster;
+    }
+
+    /** Returns the settings of TLS and SASL. */
+    public AuthenticationConfig authentication() {
+        return authentication;
     }
 
     /** Returns the settings of authorization. */

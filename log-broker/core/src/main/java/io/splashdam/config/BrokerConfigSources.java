@@ -37,8 +37,14 @@ public final class BrokerConfigSources {
     private static final String PREFIX = "SPLASHDAM_";
 
     /** Variables of the launcher script and the JVM, which are not broker settings. */
-    private static final Set<String> LAUNCHER_VARIABLES =
-            Set.of("SPLASHDAM_BOOTSTRAP", "SPLASHDAM_JAVA_OPTS", "SPLASHDAM_LOG", "SPLASHDAM_NO_BUILD");
+    private static final Set<String> LAUNCHER_VARIABLES = Set.of(
+            "SPLASHDAM_BOOTSTRAP",
+            "SPLASHDAM_COMMAND_CONFIG",
+            "SPLASHDAM_PROFILE",
+            "SPLASHDAM_PROFILES",
+            "SPLASHDAM_JAVA_OPTS",
+            "SPLASHDAM_LOG",
+            "SPLASHDAM_NO_BUILD");
 
     /** Variables that Kubernetes adds to each container if there is a service with the name splashdam or kafka. */
     private static final Pattern KUBERNETES_VARIABLES = Pattern.compile(
@@ -49,6 +55,7 @@ public final class BrokerConfigSources {
     private final Map<String, SourcedValue> environment = new HashMap<>();
     private final Map<String, SourcedValue> flags = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private @Nullable Path defaultDirectory;
 
     private boolean hasQuorumFlag;
 
@@ -172,6 +179,16 @@ public final class BrokerConfigSources {
     }
 
     /**
+     * Adds the settings of a secured data directory, with the lowest precedence.
+     *
+     * @param byDefault the data directory if the settings name none
+     */
+    public BrokerConfigSources securityOfDataDirectory(Path byDefault) {
+        defaultDirectory = byDefault;
+        return this;
+    }
+
+    /**
      * Adds the options {@code --quorum} and {@code --join}; each is null if it is not given. They make the node part of a
      * cluster, even if the other sources are Kafka's settings for a single node.
      */
@@ -211,6 +228,15 @@ public final class BrokerConfigSources {
         if (hasQuorumFlag && (roles.isEmpty() || Set.copyOf(roles).equals(Set.of("broker", "controller")))) {
             values.put(Roles.KEY, Roles.BY_QUORUM);
         }
-        return BrokerConfig.of(values, origins, notes, machine);
+        if (defaultDirectory == null) {
+            return BrokerConfig.of(values, origins, notes, machine);
+        }
+        String data = BrokerConfig.dataDirectory(new Settings(values));
+        Map<String, String> all =
+                SecurityDirectory.addTo(values, data == null ? defaultDirectory : Path.of(data.strip()));
+        for (String key : all.keySet()) {
+            origins.putIfAbsent(key, SecurityDirectory.SETTINGS);
+        }
+        return BrokerConfig.of(all, origins, notes, machine);
     }
 }

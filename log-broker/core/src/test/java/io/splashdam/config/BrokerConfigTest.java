@@ -96,7 +96,7 @@ class BrokerConfigTest {
                         "ring.slots", "3",
                         "log.retention.mss", "1",
                         "quota.producer.default", "1",
-                        "listeners", "SSL://h:1",
+                        "listeners", "TLS://h:1",
                         "log.dirs", "/a,/b"))
                 .isInstanceOfSatisfying(
                         ConfigException.class, e -> assertThat(e.count()).isEqualTo(6))
@@ -115,15 +115,12 @@ class BrokerConfigTest {
     @Test
     void settingsForSecurityOrDurabilityAreRejected() {
         for (String key : new String[] {
-            "sasl.enabled.mechanisms",
-            "ssl.keystore.location",
-            "ssl.client.auth",
-            "listener.name.external.ssl.keystore.location",
+            "sasl.login.class",
+            "ssl.provider",
+            "listener.name.external.ssl.engine.factory.class",
             "client.quota.callback.class",
             "remote.log.storage.manager.class.name",
             "config.providers",
-            "principal.builder.class",
-            "delegation.token.secret.key",
         }) {
             assertThatThrownBy(() -> of(key, "something"))
                     .isInstanceOf(ConfigException.class)
@@ -143,8 +140,8 @@ class BrokerConfigTest {
 
     @Test
     void secretsAreNotShown() {
-        assertThatThrownBy(() -> of("ssl.keystore.password", "hunter2"))
-                .hasMessageStartingWith("ssl.keystore.password=[hidden]")
+        assertThatThrownBy(() -> of("delegation.token.secret.key", "hunter2"))
+                .hasMessageStartingWith("delegation.token.secret.key=[hidden]")
                 .hasMessageNotContaining("hunter2");
     }
 
