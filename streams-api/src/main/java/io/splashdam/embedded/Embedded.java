@@ -1,5 +1,6 @@
 package io.splashdam.embedded;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
@@ -49,6 +50,11 @@ public final class Embedded implements LogClient {
     @Override
     public String logId() {
         return client.cluster().clusterId();
+    }
+
+    @Override
+    public HttpUsers readersOf(String applicationId) {
+        return client.readersOf(applicationId);
     }
 
     @Override

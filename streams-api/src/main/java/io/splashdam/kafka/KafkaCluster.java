@@ -1,5 +1,6 @@
 package io.splashdam.kafka;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.runtime.Exchange;
 import io.splashdam.runtime.GroupMember;
@@ -80,6 +81,11 @@ public final class KafkaCluster implements LogClient {
     public String logId() {
         return admin.call(
                 "reading the cluster id", client -> client.describeCluster().clusterId());
+    }
+
+    @Override
+    public HttpUsers readersOf(String applicationId) {
+        return ClusterUsers.of(settings.admin(), applicationId);
     }
 
     @Override

@@ -28,8 +28,10 @@ final class RequestRouter {
     private static final List<String> ADDRESSES = List.of("/", "/topology", "/stores/STORE", "/stores/STORE/KEY");
 
     private final StreamsApp app;
+    private final String scheme;
 
-    RequestRouter(StreamsApp app) {
+    RequestRouter(StreamsApp app, String scheme) {
+        this.scheme = scheme;
         this.app = app;
     }
 
@@ -143,7 +145,7 @@ final class RequestRouter {
         return isOne ? QueryResponse.json(QueryResponse.OK, found.rows().get(0)) : response(store, found);
     }
 
-    private static QueryResponse redirect(AskedStore store, int partition, URI address) {
+    private QueryResponse redirect(AskedStore store, int partition, URI address) {
         String server = store.owner().server(partition);
         if (server == null) {
             throw new QueryFailure(
@@ -152,7 +154,7 @@ final class RequestRouter {
                             + " is in another instance, whose address is unknown. Try again later,"
                             + " or set application.server for each instance");
         }
-        return QueryResponse.redirect("http://" + server + address);
+        return QueryResponse.redirect(scheme + "://" + server + address);
     }
 
     /** Returns the addresses of the instances that have the other partitions of the store. */

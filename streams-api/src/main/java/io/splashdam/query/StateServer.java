@@ -2,6 +2,10 @@ package io.splashdam.query;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.splashdam.access.HttpGuard;
+import io.splashdam.access.HttpUsers;
 import io.splashdam.runtime.StartFailure;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
@@ -9,9 +13,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
+import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,19 +39,24 @@ import org.slf4j.LoggerFactory;
  * application runs in several processes, a request for a key of another process is redirected there (status 307, which
  * {@code curl -L} follows). The response to a range query lists the addresses of the other processes.
  *
- * <p>There is no authentication, so the server should listen only in a trusted network. Thread-safe.
+ * <p>If the broker requires a login, so does this server: the name and password of a user with READ on the application's
+ * group (HTTP Basic). It then uses HTTPS unless it listens on loopback. Otherwise it should listen only in a trusted
+ * network. Thread-safe.
  */
 public final class StateServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StateServer.class);
     private static final int THREADS = 4;
     private static final int BACKLOG = 64;
+    private static final String KEY_STORE = "javax.net.ssl.keyStore";
     private static final String LOCAL = "127.0.0.1";
 
     private final HttpServer server;
     private final ExecutorService threads;
     private final RequestRouter router;
+    private final HttpGuard guard;
 
-    private StateServer(HttpServer server, RequestRouter router, String name) {
+    private StateServer(HttpServer server, RequestRouter router, HttpGuard guard, String name) {
+        this.guard = guard;
         this.server = server;
         this.router = router;
         this.threads = Executors.newFixedThreadPool(THREADS, task -> {
@@ -66,9 +78,24 @@ public final class StateServer implements AutoCloseable {
      * @throws StartFailure if the server cannot listen on the address
      */
     public static StateServer start(StreamsApp app, String address) {
+        return start(app, address, null);
+    }
+
+    /**
+     * Starts a server like {@link #start(StreamsApp, String)}, with a certificate of its own.
+     *
+     * @param tls the context for HTTPS. If it is null and logins need encryption, the certificate is that of the embedded broker, or else
+     *     that of the system property {@code javax.net.ssl.keyStore}
+     */
+    public static StateServer start(StreamsApp app, String address, @Nullable SSLContext tls) {
+        InetSocketAddress at = parse(address);
+        boolean isLoopback = !at.isUnresolved() && at.getAddress().isLoopbackAddress();
+        HttpUsers users = app.readers();
+        SSLContext context = tls == null && users.isSecured() && !isLoopback ? defaultTls(users, address) : tls;
+        var guard = new HttpGuard(users, "READ on the application's group", isLoopback ? at.getHostString() : null);
+        var router = new RequestRouter(app, context == null ? "http" : "https");
         try {
-            StateServer created = new StateServer(
-                    HttpServer.create(parse(address), BACKLOG), new RequestRouter(app), app.applicationId());
+            StateServer created = new StateServer(bind(at, context), router, guard, app.applicationId());
             created.server.createContext("/", created::handle);
             created.server.setExecutor(created.threads);
             created.server.start();
@@ -80,6 +107,32 @@ public final class StateServer implements AutoCloseable {
             throw new StartFailure(
                     "Cannot listen for HTTP at " + address + ": " + e.getMessage() + "; choose another address");
         }
+    }
+
+    private static SSLContext defaultTls(HttpUsers users, String address) {
+        SSLContext ofBroker = BrokerCertificate.of(users);
+        if (ofBroker != null) {
+            return ofBroker;
+        }
+        if (System.getProperty(KEY_STORE) == null) {
+            throw new StartFailure("Cannot accept passwords at " + address
+                    + " without a certificate; listen on 127.0.0.1, or set -D" + KEY_STORE);
+        }
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new StartFailure(
+                    "Cannot read " + KEY_STORE + " (" + e.getCause() + "); check the file and its password");
+        }
+    }
+
+    private static HttpServer bind(InetSocketAddress at, @Nullable SSLContext tls) throws IOException {
+        if (tls == null) {
+            return HttpServer.create(at, BACKLOG);
+        }
+        HttpsServer server = HttpsServer.create(at, BACKLOG);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        return server;
     }
 
     private static InetSocketAddress parse(String address) {
@@ -122,6 +175,9 @@ public final class StateServer implements AutoCloseable {
         if (queryResponse.location() != null) {
             exchange.getResponseHeaders().set("Location", queryResponse.location());
         }
+        if (queryResponse.status() == HttpGuard.UNAUTHORIZED) {
+            exchange.getResponseHeaders().set("WWW-Authenticate", HttpGuard.CHALLENGE);
+        }
         boolean isHead = exchange.getRequestMethod().equals("HEAD");
         exchange.sendResponseHeaders(queryResponse.status(), isHead ? -1 : queryResponse.body().length);
         try (OutputStream out = exchange.getResponseBody()) {
@@ -132,6 +188,13 @@ public final class StateServer implements AutoCloseable {
     }
 
     private QueryResponse respond(HttpExchange exchange) {
+        HttpGuard.Refusal refusal = guard.check(
+                exchange.getRequestHeaders()::getFirst,
+                exchange.getRemoteAddress().getAddress(),
+                server instanceof HttpsServer);
+        if (refusal != null) {
+            return failed(refusal.status(), refusal.message());
+        }
         String method = exchange.getRequestMethod();
         if (!method.equals("GET") && !method.equals("HEAD")) {
             return failed(QueryResponse.METHOD_NOT_ALLOWED, method + " is not supported: stores can only be read");

@@ -1,5 +1,6 @@
 package io.splashdam.runtime;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.util.HashMap;
@@ -161,4 +162,9 @@ public interface LogClient {
      * them again.
      */
     default void close() {}
+
+    /** Returns the users who may query the state of an application: those with READ on its group. */
+    default HttpUsers readersOf(String applicationId) {
+        return HttpUsers.EVERYONE;
+    }
 }

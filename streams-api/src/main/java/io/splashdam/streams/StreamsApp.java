@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.runtime.EndOffsetCheck;
@@ -495,6 +496,13 @@ public final class StreamsApp implements AutoCloseable {
     /** {@code application.id}. */
     public String applicationId() {
         return config.applicationId();
+    }
+
+    /** Returns the users who may query the stores over HTTP. With {@code state.server.login.required=false}, everyone may. */
+    public HttpUsers readers() {
+        boolean isOpen = String.valueOf(config.given().get("state.server.login.required"))
+                .equalsIgnoreCase("false");
+        return isOpen ? HttpUsers.EVERYONE : logClient.readersOf(applicationId());
     }
 
     private synchronized StoreOwner owner(String name) {

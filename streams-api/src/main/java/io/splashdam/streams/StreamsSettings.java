@@ -50,6 +50,7 @@ final class StreamsSettings {
             "default.timestamp.extractor",
             "dsl.store.suppliers.class",
             "application.server",
+            "state.server.login.required",
             // Not used with an embedded broker.
             "bootstrap.servers");
 

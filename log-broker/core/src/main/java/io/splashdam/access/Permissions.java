@@ -104,7 +104,7 @@ public final class Permissions {
 
     private EventLine withCaller(EventLine event) {
         return event.with("principal", caller.principal())
-                .with("peer", caller.address().getHostAddress())
+                .with("address", caller.address().getHostAddress())
                 .with("listener", caller.listener());
     }
 }

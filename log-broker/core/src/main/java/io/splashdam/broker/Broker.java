@@ -2,8 +2,11 @@ package io.splashdam.broker;
 
 import io.splashdam.access.AuditLog;
 import io.splashdam.access.Authorizer;
+import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.config.AuthenticationConfig;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.DynamicBrokerConfig;
@@ -107,7 +110,10 @@ public final class Broker implements AutoCloseable {
         this.toClose = toClose;
         audit = new AuditLog(clock);
         authentication = closeOnShutdown(openAuthentication(disk));
-        monitoring = BrokerMonitoring.open(config, clock, partitions, this::image, toClose);
+        authorizer = new Authorizer(config.authorizer(), this::loadedSecurity, audit);
+        var monitors = new BrokerHttpUsers(
+                authentication, authorizer, audit, user -> user.authorizeCluster(AclOperation.DESCRIBE));
+        monitoring = BrokerMonitoring.open(config, monitors, clock, partitions, this::image, toClose);
         descriptors = disk.root() == null
                 ? FileDescriptors.of(FileDescriptors.UNLIMITED, 0, maxConnections(config))
                 : FileDescriptors.ofProcess(maxConnections(config));
@@ -123,7 +129,7 @@ public final class Broker implements AutoCloseable {
         authentication.updateUsers(image.security());
         monitoring.metrics().add(authentication);
         this.config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));
-        authorizer = new Authorizer(config.authorizer(), () -> image().security(), audit);
+
         monitoring.onAclsLoaded(authorizer, audit);
         BrokerConfig effective = this.config.current();
         recoveryReport = directory.recover(Replicas.expectedLogs(image, effective), loaded.isObsolete());
@@ -149,6 +155,7 @@ public final class Broker implements AutoCloseable {
                 partitions,
                 ring,
                 topics,
+                this::readersOf,
                 new CommittedOffsets(groups(), this::image),
                 new TransactionalProducers(
                         this::image, partitions, ring, transactions(), groups(), config.transaction(), clock));
@@ -275,6 +282,17 @@ public final class Broker implements AutoCloseable {
 
     private static int maxConnections(BrokerConfig config) {
         return config.network().limits().maxConnections();
+    }
+
+    /** The console already serves requests while the metadata is being loaded. */
+    private @Nullable SecurityImage loadedSecurity() {
+        ClusterImage loaded = image;
+        return loaded == null ? null : loaded.security();
+    }
+
+    private HttpUsers readersOf(String group) {
+        return new BrokerHttpUsers(
+                authentication, authorizer, audit, user -> user.authorizeGroup(AclOperation.READ, group));
     }
 
     private ClockReading readClocks() {

@@ -2,6 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.access.AuditLog;
 import io.splashdam.access.Authorizer;
+import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.metrics.CheckpointMetrics;
 import io.splashdam.broker.metrics.GroupMetrics;
 import io.splashdam.broker.metrics.JournalMetrics;
@@ -67,6 +68,7 @@ final class BrokerMonitoring {
      */
     static BrokerMonitoring open(
             BrokerConfig config,
+            HttpUsers users,
             InstantSource clock,
             Partitions partitions,
             Supplier<ClusterImage> image,
@@ -78,7 +80,7 @@ final class BrokerMonitoring {
             ConsoleFactory factory =
                     Broker.loadService(ConsoleFactory.class, "open the console on " + at.host() + ":" + at.port());
             ListenerFactory.Listener opened =
-                    factory.open(config.console(), brokerMonitoring.status, brokerMonitoring.metrics);
+                    factory.open(config.console(), users, brokerMonitoring.status, brokerMonitoring.metrics);
             toClose.push(opened);
             brokerMonitoring.console = opened;
         }

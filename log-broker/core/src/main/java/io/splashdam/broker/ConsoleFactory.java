@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.config.ConsoleConfig;
 import io.splashdam.observe.Metrics;
 import java.io.IOException;
@@ -13,7 +14,9 @@ public interface ConsoleFactory {
      * Opens the console. It responds from now on, even while the broker is still starting.
      *
      * @param config its {@code listen} address must not be null
+     * @param users those who may read the metrics
      * @throws IOException if the address cannot be bound. The message is a single line with the address and a remedy.
      */
-    ListenerFactory.Listener open(ConsoleConfig config, BrokerStatus status, Metrics metrics) throws IOException;
+    ListenerFactory.Listener open(ConsoleConfig config, HttpUsers users, BrokerStatus status, Metrics metrics)
+            throws IOException;
 }

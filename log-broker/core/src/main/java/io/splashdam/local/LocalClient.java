@@ -1,5 +1,6 @@
 package io.splashdam.local;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +41,7 @@ public final class LocalClient {
     private final Partitions partitions;
     private final Ring ring;
     private final Topics topics;
+    private final Function<String, HttpUsers> readers;
     private final GroupOffsets groupOffsets;
     private final TransactionalProducers transactional;
     private final AppendCheck check = new AppendCheck();
@@ -49,6 +52,7 @@ public final class LocalClient {
             Partitions partitions,
             Ring ring,
             Topics topics,
+            Function<String, HttpUsers> readers,
             GroupOffsets groupOffsets,
             TransactionalProducers transactional) {
         this.transactional = transactional;
@@ -56,6 +60,7 @@ public final class LocalClient {
         this.partitions = partitions;
         this.ring = ring;
         this.topics = topics;
+        this.readers = readers;
         this.groupOffsets = groupOffsets;
     }
 
@@ -306,6 +311,11 @@ public final class LocalClient {
     /** Returns access to the committed offsets of consumer groups, which are shared with all Kafka clients. */
     public GroupOffsets groupOffsets() {
         return groupOffsets;
+    }
+
+    /** Returns the users of this broker that have READ on a group, for the HTTP endpoints of an application. */
+    public HttpUsers readersOf(String group) {
+        return readers.apply(group);
     }
 
     /** Returns a partition whose end offsets are not lower than those that an earlier leader has reported (KIP-207). */

@@ -63,6 +63,7 @@ public final class SampleRequest {
             case CONSUMER_GROUP_HEARTBEAT -> set("member_epoch", 1);
             case DESCRIBE_CONFIGS -> set("configuration_keys", "max.message.bytes");
             case DESCRIBE_QUORUM -> set("topic_name", "__cluster_metadata");
+            case SASL_HANDSHAKE -> set("mechanism", "PLAIN");
             case API_VERSIONS ->
                 set("client_software_name client_software_version", "other").set("node_id", -1);
             default -> {}

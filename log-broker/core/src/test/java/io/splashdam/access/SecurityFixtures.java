@@ -12,11 +12,15 @@ import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.cluster.security.SaltedPassword;
 import io.splashdam.cluster.security.ScramMechanism;
 import io.splashdam.cluster.security.SecurityImage;
+import io.splashdam.config.AuthorizerConfig;
 import io.splashdam.quota.QuotaType;
 import java.security.GeneralSecurityException;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -110,5 +114,39 @@ public final class SecurityFixtures {
                 .doesNotContain(acl("ALLOW gone ALTER CLUSTER"));
         assertThat(image.quotas()).hasSize(1);
         return image;
+    }
+
+    /** Returns the settings of a single node that enforces ACLs, accepts PLAIN on loopback, and has the super user {@code root}. */
+    public static Map<String, String> brokerSettings() {
+        return new HashMap<>(Map.of(
+                "listeners",
+                "SASL_PLAINTEXT://127.0.0.1:0",
+                "sasl.enabled.mechanisms",
+                "PLAIN",
+                "authorizer.class.name",
+                AuthorizerConfig.STANDARD,
+                "super.users",
+                "User:root"));
+    }
+
+    /** Returns the settings of a client of such a broker. */
+    public static Map<String, Object> clientSettings(String bootstrap, String user) {
+        return new HashMap<>(Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                jaas(user, List.of())));
+    }
+
+    /** Returns a JAAS entry that logs in as a user. A broker with this entry also accepts the other users. */
+    public static String jaas(String user, Collection<String> accepted) {
+        String users =
+                accepted.stream().map(each -> " user_" + each + "=" + PASSWORD).collect(Collectors.joining());
+        return "org.apache.kafka.common.security.plain.PlainLoginModule required username=" + user + " password="
+                + PASSWORD + users + ";";
     }
 }

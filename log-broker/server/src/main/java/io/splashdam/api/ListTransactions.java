@@ -1,10 +1,10 @@
 package io.splashdam.api;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.cluster.security.ResourceType;
+import io.splashdam.coordinator.group.consumer.TopicRegexes;
 import io.splashdam.coordinator.transaction.DescribedTransaction;
 import io.splashdam.coordinator.transaction.ListedTransactions;
 import io.splashdam.coordinator.transaction.Transaction;
@@ -13,6 +13,7 @@ import io.splashdam.shaded.kafka.common.message.ListTransactionsRequestData;
 import io.splashdam.shaded.kafka.common.message.ListTransactionsResponseData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,12 @@ final class ListTransactions implements RequestHandler<ListTransactionsRequestDa
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             ListTransactionsRequestData request, RequestContext requestContext) {
-        @Nullable Pattern pattern;
-        try {
-            String text = request.transactionalIdPattern();
-            pattern = text == null || text.isEmpty() ? null : Pattern.compile(text);
-        } catch (PatternSyntaxException e) {
+        String text = Objects.requireNonNullElse(request.transactionalIdPattern(), "");
+        if (!TopicRegexes.isValid(text)) {
             return Futures.completed(
                     new ListTransactionsResponseData().setErrorCode(ErrorCode.INVALID_REGULAR_EXPRESSION.code()));
         }
+        Pattern pattern = text.isEmpty() ? null : Pattern.compile(text);
         long nowMs = context.clock().millis();
         return context.transactions().list().thenApply(listed -> {
             var response = toWire(request, listed, pattern, nowMs);

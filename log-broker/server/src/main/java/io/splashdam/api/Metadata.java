@@ -90,9 +90,8 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
         }
         if (request.includeTopicAuthorizedOperations()) {
             for (MetadataResponseTopic topic : response.topics()) {
-                // Kafka also describes the operations on a topic whose name is invalid.
-                if (topic.errorCode() == ErrorCode.NONE.code()
-                        || topic.errorCode() == ErrorCode.INVALID_TOPIC_EXCEPTION.code()) {
+                // Kafka also describes the operations on a topic that does not exist.
+                if (topic.name() != null && topic.errorCode() != ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
                     topic.setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(permissions, topic.name()));
                 }
             }

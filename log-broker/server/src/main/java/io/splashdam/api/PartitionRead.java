@@ -48,9 +48,12 @@ final class PartitionRead {
         this.slice = slice;
     }
 
-    /** Returns an error for a partition that this broker does not lead. */
+    /** Returns an error for a partition that this broker does not lead, or that the client may not read. */
     static PartitionRead unknown(FetchRequest.FetchPartition wanted, ErrorCode error) {
-        return refused(newResponse(wanted), wanted, error);
+        // Kafka sends an empty list with a refusal.
+        FetchedPartition response =
+                newResponse(wanted).aborted(error == ErrorCode.TOPIC_AUTHORIZATION_FAILED ? List.of() : null);
+        return refused(response, wanted, error);
     }
 
     /**

@@ -13,6 +13,8 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.splashdam.access.HttpGuard;
+import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.BrokerStatus;
 import io.splashdam.broker.ConsoleFactory;
 import io.splashdam.broker.ListenerFactory.Listener;
@@ -20,6 +22,7 @@ import io.splashdam.config.ConsoleConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.observe.Metrics;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -33,12 +36,16 @@ public final class Console implements ConsoleFactory {
     private static final int WORKERS = 2;
 
     @Override
-    public Listener open(ConsoleConfig config, BrokerStatus status, Metrics metrics) throws IOException {
+    public Listener open(ConsoleConfig config, HttpUsers users, BrokerStatus status, Metrics metrics)
+            throws IOException {
         Endpoint at = config.listen();
         if (at == null) {
             throw new IllegalArgumentException("Expected an address for the console, but there is none");
         }
-        return new RunningConsole(at, config, new Pages(status, metrics));
+        InetAddress address = at.host().isEmpty() ? null : new InetSocketAddress(at.host(), 0).getAddress();
+        boolean isLoopback = address != null && address.isLoopbackAddress();
+        var guard = new HttpGuard(users, "DESCRIBE on the cluster", isLoopback ? at.host() : null);
+        return new RunningConsole(at, config, new Pages(status, metrics, guard));
     }
 
     /** A running console. Started and closed by its owner. */
@@ -106,6 +113,7 @@ public final class Console implements ConsoleFactory {
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES);
             channel.pipeline()
+                    .addLast(new OptionalTls(pages.users()))
                     .addLast(new HttpServerCodec(limits))
                     .addLast(new HttpRequestHandler(pages, workers, config.requestTimeoutMs()));
         }

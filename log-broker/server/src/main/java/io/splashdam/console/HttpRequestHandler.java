@@ -20,6 +20,10 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.ssl.SslHandler;
+import io.splashdam.access.HttpGuard;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -68,13 +72,15 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             send(context, Page.text(METHOD_NOT_ALLOWED, "Only GET and HEAD are supported"), false);
             return;
         }
-        respond(context, path(request.uri()), isHead);
+        respond(context, request, isHead);
     }
 
-    private void respond(ChannelHandlerContext context, String path, boolean isHead) {
+    private void respond(ChannelHandlerContext context, HttpRequest request, boolean isHead) {
+        InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
+        boolean isTls = context.pipeline().get(SslHandler.class) != null;
         try {
             worker.execute(() -> {
-                Page page = page(path);
+                Page page = page(request, peer, isTls);
                 context.executor().execute(() -> send(context, page, isHead));
             });
         } catch (RejectedExecutionException full) {
@@ -82,9 +88,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private Page page(String path) {
+    private Page page(HttpRequest request, InetAddress peer, boolean isTls) {
+        String path = path(request.uri());
         try {
-            return pages.at(path);
+            return pages.at(path, request.headers()::get, peer, isTls);
         } catch (RuntimeException unexpected) {
             log.error("The console could not create the page {}", path, unexpected);
             return Page.text(INTERNAL_SERVER_ERROR, "This page failed; see the broker's log for the cause");
@@ -120,6 +127,9 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                 .set(HttpHeaderNames.CONNECTION, "close");
         if (page.status().equals(METHOD_NOT_ALLOWED)) {
             response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
+        }
+        if (page.status().code() == HttpGuard.UNAUTHORIZED) {
+            response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, HttpGuard.CHALLENGE);
         }
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -33,6 +34,7 @@ final class Side implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final String bootstrap;
+    private final Supplier<RawClient> connect;
     private final Map<String, Object> remembered = new HashMap<>();
 
     /** The names that replace ids of this broker in comparisons. */
@@ -41,8 +43,13 @@ final class Side implements AutoCloseable {
     private RawClient client;
 
     Side(String bootstrap) {
+        this(bootstrap, () -> new RawClient(bootstrap));
+    }
+
+    Side(String bootstrap, Supplier<RawClient> connect) {
+        this.connect = connect;
         this.bootstrap = bootstrap;
-        client = new RawClient(bootstrap);
+        client = connect.get();
     }
 
     /** Sends a request. Returns the fields of the response, or {@code connection=closed}. */
@@ -59,7 +66,7 @@ final class Side implements AutoCloseable {
             return Flat.of(answer, (short) step.version(), names);
         } catch (UncheckedIOException closed) {
             client.close();
-            client = new RawClient(bootstrap);
+            client = connect.get();
             return new TreeMap<>(Map.of("connection", "closed"));
         }
     }

@@ -1,5 +1,8 @@
 package io.splashdam.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.access.SecurityFixtures;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -8,10 +11,15 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
@@ -49,6 +57,16 @@ public final class RawClient implements AutoCloseable {
             records[i] = new SimpleRecord(System.currentTimeMillis(), ("k" + i).getBytes(), values[i].getBytes());
         }
         return MemoryRecords.withRecords(Compression.NONE, records);
+    }
+
+    /** Logs in with PLAIN as a user of {@link SecurityFixtures}. */
+    public RawClient as(String user) {
+        ask(new SaslHandshakeRequestData().setMechanism("PLAIN"), 1, SaslHandshakeResponseData.class);
+        byte[] message = ("\0" + user + "\0" + SecurityFixtures.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        assertThat(ask(new SaslAuthenticateRequestData().setAuthBytes(message), 1, SaslAuthenticateResponseData.class)
+                        .errorCode())
+                .isZero();
+        return this;
     }
 
     public <R extends ApiMessage> R ask(ApiMessage request, int version, Class<R> response) {

@@ -33,6 +33,12 @@ final class OperationOptions {
     @Option(names = "--write", description = "Write to topics, and use transactional ids.")
     private boolean write;
 
+    @Option(names = "--create", description = "Create topics.")
+    private boolean create;
+
+    @Option(names = "--describe", description = "See that a resource exists; --read and --write include this.")
+    private boolean describe;
+
     @Option(names = "--all", description = "All operations.")
     private boolean all;
 
@@ -104,11 +110,12 @@ final class OperationOptions {
     private Set<AclOperation> named() {
         Set<AclOperation> operations = EnumSet.noneOf(AclOperation.class);
         names.forEach(name -> operations.add(parse(name)));
-        Map.of(READ, read, WRITE, write, ALL, all).forEach((operation, isGiven) -> {
-            if (isGiven) {
-                operations.add(operation);
-            }
-        });
+        Map.of(READ, read, WRITE, write, CREATE, create, DESCRIBE, describe, ALL, all)
+                .forEach((operation, isGiven) -> {
+                    if (isGiven) {
+                        operations.add(operation);
+                    }
+                });
         return operations;
     }
 

@@ -108,7 +108,9 @@ public final class BrokerCommand implements Callable<Integer> {
             }
             Endpoint consoleAt = config.console().listen();
             if (consoleAt != null) {
-                warnIfExposed("console.listener", consoleAt);
+                if (!broker.authentication().requiresLogin()) {
+                    warnIfExposed("console.listener", consoleAt);
+                }
             }
             warnIfControllerIsExposed(config);
             broker.markReady();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Matches regular expressions against topic names. The syntax is that of RE2, which needs only linear time for any
  * expression. An expression must match the whole name. Internal topics never match.
  */
-final class TopicRegexes {
+public final class TopicRegexes {
     /** The maximum length of an expression. */
     static final int MAX_CHARS = 10_000;
 
@@ -26,6 +26,11 @@ final class TopicRegexes {
     private static final long MAX_REPETITIONS = 10_000;
 
     private TopicRegexes() {}
+
+    /** Returns whether an expression is valid, and small enough to be compiled. */
+    public static boolean isValid(String regex) {
+        return check(regex) == null;
+    }
 
     /** Returns null if the expression is valid, otherwise the error. */
     static @Nullable GroupError check(String regex) {
