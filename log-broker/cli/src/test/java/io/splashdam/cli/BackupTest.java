@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.access.SecurityFixtures;
 import io.splashdam.backup.BackupFile;
 import io.splashdam.backup.Manifest;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.cluster.security.SecurityImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,19 @@ class BackupTest {
 
     /** Everything that clients can see of one partition. */
     private record Partition(long beginning, List<String> records) {}
+
+    @Test
+    void usersAclsAndQuotasAreRestored() throws Exception {
+        SecurityImage expected;
+        try (Splashdam splashdam = Splashdam.open(data())) {
+            expected = SecurityFixtures.changeEverything(splashdam.broker());
+            assertThat(backup().exitCode()).isZero();
+        }
+        assertThat(restore().exitCode()).isZero();
+        try (Splashdam restored = Splashdam.open(restored())) {
+            assertThat(restored.broker().image().security()).isEqualTo(expected);
+        }
+    }
 
     @Test
     void runningBrokerIsBackedUpAtOneMoment() throws Exception {

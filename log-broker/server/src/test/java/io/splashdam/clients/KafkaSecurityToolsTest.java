@@ -1,19 +1,15 @@
 package io.splashdam.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.splashdam.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.config.AuthorizerConfig;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code kafka-acls} and {@code kafka-configs}. */
 @Tag("soak")
@@ -45,23 +41,20 @@ class KafkaSecurityToolsTest {
     }
 
     @Test
-    void quotasAndPasswordsAreSetAndDescribed(@TempDir Path directory) throws Exception {
-        configs(directory, "--alter --user alice --add-config producer_byte_rate=1024,request_percentage=50");
-        configs(directory, "--alter --user alice --delete-config request_percentage");
-        configs(directory, "--alter --user alice --add-config SCRAM-SHA-512=[iterations=8192,password=secret]");
-        configs(directory, "--alter --ip-defaults --add-config connection_creation_rate=100");
-        assertThat(configs(directory, "--describe --entity-type users"))
+    void quotasAndPasswordsAreSetAndDescribed() throws Exception {
+        configs("--alter --user alice --add-config producer_byte_rate=1024,request_percentage=50");
+        configs("--alter --user alice --delete-config request_percentage");
+        configs("--alter --user alice --add-config SCRAM-SHA-512=[iterations=8192,password=secret]");
+        configs("--alter --ip-defaults --add-config connection_creation_rate=100");
+        assertThat(configs("--describe --entity-type users"))
                 .contains("producer_byte_rate=1024.0", "SCRAM-SHA-512=iterations=8192")
                 .doesNotContain("request_percentage", "connection_creation_rate");
-        assertThat(configs(directory, "--describe --ip-defaults")).contains("connection_creation_rate=100.0");
+        assertThat(configs("--describe --ip-defaults")).contains("connection_creation_rate=100.0");
     }
 
-    private String configs(Path directory, String arguments) throws Exception {
-        Object[] all = (arguments + " --bootstrap-server " + bootstrap).split(" ", -1);
-        try (var tool = ForeignService.start("kafka", directory.resolve("output"), "kafka.admin.ConfigCommand", all)) {
-            await().atMost(Duration.ofSeconds(60)).until(() -> !tool.isAlive());
-            assertThat(tool.stop()).as(tool.output()).isZero();
-            return tool.output();
-        }
+    private String configs(String arguments) throws Exception {
+        return KafkaTool.batch("kafka.admin.ConfigCommand --bootstrap-server " + bootstrap + " " + arguments + "\n")
+                .succeeded()
+                .out();
     }
 }
