@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.splashdam.access.SecurityFixtures;
 import io.splashdam.backup.BackupFile;
 import io.splashdam.backup.Manifest;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.security.SecurityImage;
+import io.splashdam.config.AuthorizerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,8 +54,15 @@ class BackupTest {
     @Test
     void usersAclsAndQuotasAreRestored() throws Exception {
         SecurityImage expected;
-        try (Splashdam splashdam = Splashdam.open(data())) {
-            expected = SecurityFixtures.changeEverything(splashdam.broker());
+        try (Splashdam splashdam = Splashdam.open(
+                data(), Map.of("authorizer.class.name", AuthorizerConfig.STANDARD, "super.users", "User:ANONYMOUS"))) {
+            var broker = new TestBroker(splashdam, splashdam.listen(0));
+            for (String command : List.of(
+                    "users --add alice", "acls --allow alice --read --topic t", "quotas --user alice --produce 1mb")) {
+                CommandRun run = broker.run(command);
+                assertThat(run.exitCode()).as(run.err()).isZero();
+            }
+            expected = splashdam.broker().image().security();
             assertThat(backup().exitCode()).isZero();
         }
         assertThat(restore().exitCode()).isZero();
