@@ -2,6 +2,7 @@ package io.splashdam.kraft;
 
 import io.splashdam.access.AuditLog;
 import io.splashdam.broker.ControlPlaneFactory;
+import io.splashdam.broker.SecuredMarker;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ClusterConfig;
 import io.splashdam.config.DynamicBrokerConfig;
@@ -15,6 +16,7 @@ import io.splashdam.kraft.controller.ControllerApis;
 import io.splashdam.kraft.controller.ControllerListener;
 import io.splashdam.kraft.controller.Controllers;
 import io.splashdam.kraft.controller.FailureDetector;
+import io.splashdam.kraft.controller.LeaderBalancer;
 import io.splashdam.kraft.controller.SelfRegistration;
 import io.splashdam.kraft.controller.VoterAdmission;
 import io.splashdam.kraft.formation.Compatibility;
@@ -22,8 +24,8 @@ import io.splashdam.kraft.formation.Discovery;
 import io.splashdam.kraft.formation.Formation;
 import io.splashdam.kraft.formation.JoinRefusedException;
 import io.splashdam.kraft.formation.QuorumDirectory;
-import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.formation.SingleNodeConversion;
+import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Ports;
@@ -76,17 +78,18 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         waiting = new Waiting(aborted);
         directory = components.add(new QuorumDirectory(disk, config.nodeId()));
         try {
-            
+
+            SecuredMarker.check(disk, config.authentication());
             authentication =
                     components.add(new NodeAuthentication(new DynamicBrokerConfig(config), new AuditLog(clock), clock));
             toControllers = authentication.client(cluster.controllerListenerName());
-            toBrokers = cluster.isBroker()
-                    ? authentication.client(cluster.interBrokerListener())
-                    : toControllers;
-            convertSingleNode(disk, clock); directory.load();
-var discovery = new Discovery(cluster, directory, clock, waiting, toControllers, toBrokers);
+            toBrokers = cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
+            convertSingleNode(disk, clock);
+            directory.load();
+            var discovery = new Discovery(cluster, directory, clock, waiting, toControllers, toBrokers);
             ControllerListener listener = openListener(discovery);
             discovery.run();
+            SecuredMarker.update(disk, config.authentication());
             raft = new RaftNode(cluster, directory, toControllers, this::onFault, components);
             requests = components.add(
                     new ControllerChannel("splashdam-forwarding", raft::leader, REQUEST_TIMEOUT_MS, toControllers));
@@ -159,6 +162,7 @@ var discovery = new Discovery(cluster, directory, clock, waiting, toControllers,
                 raft,
                 controller,
                 components.add(new FailureDetector(config.nodeId(), controller, raft.image()))));
+        components.add(new LeaderBalancer(cluster, controller, raft.image()));
         new SelfRegistration(
                         config.nodeId(),
                         own.advertised(),

@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * <p>There is one log directory. A broker that stores its data in memory calls it {@code memory}. The journal is not
  * counted, because it does not belong to any partition.
  *
+ * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}).
+ *
  * <p>Requires DESCRIBE on the cluster.
  */
 final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
@@ -51,6 +53,10 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
                     new DescribeLogDirsResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
         }
 
+        var page = context.controlPlane() == null ? null : StateChangePages.respond(request, context);
+        if (page != null) {
+            return page;
+        }
         DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(name());
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         response.results().add(result);

@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.access.Permissions;
+import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.security.AclOperation;
@@ -59,7 +60,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
         if (!permissions.authorizeGroup(AclOperation.DESCRIBE, request.groupId())) {
             return Futures.completed(new FetchOffsetsResponse(ErrorCode.GROUP_AUTHORIZATION_FAILED, List.of()));
         }
-        return context.groups().fetchOffsets(request).thenApply(result -> {
+        return fetch(request).thenApply(result -> {
             List<FetchedOffset> visible = new ArrayList<>();
             for (FetchedOffset offset : result.offsets()) {
                 boolean isNamed = request.partitions() != null;
@@ -75,6 +76,20 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
             }
             return new FetchOffsetsResponse(result.error(), visible);
         });
+    }
+
+    private CompletionStage<FetchOffsetsResponse> fetch(FetchOffsetsRequest request) {
+        return context.groups()
+                .fetchOffsets(request)
+                .thenApply(
+                        result -> request.requireStable() && result.error().isNone() && mayBeReplaced(request.groupId())
+                                ? new FetchOffsetsResponse(ErrorCode.NOT_COORDINATOR, List.of())
+                                : result);
+    }
+
+    private boolean mayBeReplaced(String groupId) {
+        return context.mayBeReplaced(
+                context.partition(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(groupId)));
     }
 
     // ---- Versions 1 to 7: one group

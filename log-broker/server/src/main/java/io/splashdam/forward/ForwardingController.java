@@ -83,6 +83,11 @@ public final class ForwardingController implements Controller {
         return new ForwardingController(this, caller);
     }
 
+    /** Must be called after the broker has applied an image. Completes the changes that it contains, on this thread. */
+    public void onImageApplied() {
+        published.onChanged();
+    }
+
     @Override
     public long committedChanges() {
         return Objects.requireNonNull(published.current().membership()).metadataOffset() + 1;

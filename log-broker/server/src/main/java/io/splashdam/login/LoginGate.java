@@ -1,14 +1,13 @@
 package io.splashdam.login;
 
-import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.splashdam.config.ListenerSecurity;
-import io.splashdam.failure.FailureText;
 import io.splashdam.net.Connection;
 import io.splashdam.net.Frame;
 import io.splashdam.net.FrameHandler;
 import io.splashdam.net.SecuredHandler;
 import io.splashdam.tls.ReloadingTls;
+import io.splashdam.tls.TlsFailures;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,12 +82,7 @@ final class LoginGate implements SecuredHandler {
 
     @Override
     public void onHandshakeFailed(Connection connection, SSLException cause) {
-        // The message about other protocols may contain the received bytes, and with them a password.
-        audit.failed(
-                connection,
-                TLS,
-                "",
-                cause instanceof NotSslRecordException ? "the client does not use TLS" : FailureText.of(cause));
+        audit.failed(connection, TLS, "", TlsFailures.reasonOf(cause));
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
 import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
 import io.splashdam.tls.TlsContexts;
+import io.splashdam.tls.TlsFailures;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
@@ -299,7 +300,7 @@ final class PeerConnection {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            fail(String.valueOf(cause.getMessage()));
+            fail(TlsFailures.reasonOf(cause));
         }
     }
 }

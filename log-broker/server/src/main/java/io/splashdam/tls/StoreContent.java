@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +133,8 @@ record StoreContent(KeyStoreConfig config, ByteBuffer bytes) {
     }
 
     private ConfigException unusable(Exception cause) {
-        return config.invalid("cannot be used as " + config.type() + " (" + FailureText.of(cause)
+        return config.invalid("cannot be used as " + config.type() + " ("
+                + Objects.requireNonNullElse(cause.getMessage(), "it is incomplete")
                 + "); check the type, the content and the passwords of the store");
     }
 }
