@@ -73,7 +73,8 @@ public final class Embedded implements LogClient {
             throw new StartFailure(
                     "Cannot run an application on a node of a cluster: kafka-clients 4.1 or later is not on the class path. Add the dependency org.apache.kafka:kafka-clients.");
         }
-        return KafkaCluster.inNode(client.cluster().nodeId(), client.bootstrapServers(), clientConfig);
+        return KafkaCluster.inNode(
+                client.cluster().nodeId(), client::readersOf, client.bootstrapServers(), clientConfig);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -58,11 +59,13 @@ public final class KafkaCluster implements LogClient {
 
     private final ClientSettings settings;
     private final SharedAdminClient admin;
+    private final Function<String, HttpUsers> readers;
 
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
     private final @Nullable Integer nodeId;
 
-    private KafkaCluster(ClientSettings settings, @Nullable Integer nodeId) {
+    private KafkaCluster(ClientSettings settings, @Nullable Integer nodeId, Function<String, HttpUsers> readers) {
+        this.readers = readers;
         this.nodeId = nodeId;
         this.settings = settings;
         this.admin = new SharedAdminClient(settings);
@@ -75,15 +78,19 @@ public final class KafkaCluster implements LogClient {
      * @param clientConfig settings of Kafka's clients and of this class
      */
     public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), null);
+        ClientSettings settings = ClientSettings.of(bootstrap, clientConfig);
+        return new KafkaCluster(settings, null, group -> ClusterUsers.of(settings.admin(), group));
     }
 
     /**
      * Creates the connection that {@code Embedded.on} returns on a node of a cluster. It keeps the defaults of an embedded
      * log, and elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
+     *
+     * @param readers returns the node's users with READ on a group. Clients may need a login even if the nodes do not
      */
-    public static LogClient inNode(int nodeId, String bootstrap, Map<String, ?> clientConfig) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), nodeId);
+    public static LogClient inNode(
+            int nodeId, Function<String, HttpUsers> readers, String bootstrap, Map<String, ?> clientConfig) {
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), nodeId, readers);
     }
 
     /** Returns true if {@link #at} accepts a setting with this key. */
@@ -99,7 +106,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public HttpUsers readersOf(String applicationId) {
-        return ClusterUsers.of(settings.admin(), applicationId);
+        return readers.apply(applicationId);
     }
 
     @Override

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.dsl.Materialized;
 import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.record.BatchBuilder;
+import io.splashdam.runtime.Exchange;
 import io.splashdam.runtime.LogClient;
+import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.tls.CertificateAuthority;
@@ -17,6 +21,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +35,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console and state queries obey the users, ACLs and certificate of the broker. */
@@ -65,14 +72,14 @@ class SecuredHttpTest {
                 "ssl.keystore.location",
                 Files.writeString(directory.resolve("node.pem"), pem).toString()));
         splashdam = Splashdam.inMemory(settings);
-        List.of("root", "alice", "monitor").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
+        List.of("app", "alice", "monitor").forEach(user -> SecurityFixtures.addUser(splashdam.broker(), user));
         SecurityFixtures.addAcls(
                 splashdam.broker(),
                 "ALLOW alice READ GROUP app",
                 "ALLOW monitor DESCRIBE CLUSTER",
                 "ALLOW monitor DESCRIBE GROUP *");
         String bootstrap = splashdam.listen(0);
-        Map<String, Object> client = SecurityFixtures.clientSettings(bootstrap, "root");
+        Map<String, Object> client = SecurityFixtures.clientSettings(bootstrap, "app");
         client.putAll(Map.of(
                 "security.protocol",
                 "SASL_SSL",
@@ -114,6 +121,37 @@ class SecuredHttpTest {
                             .statusCode())
                     .isEqualTo(401);
             assertThatThrownBy(() -> StateServer.start(app, "0.0.0.0:0")).hasMessageContaining("without a certificate");
+        }
+    }
+
+    @Tag("soak")
+    @ParameterizedTest
+    @EnumSource(Exchange.class)
+    void applicationWithTheDocumentedAclsServesItsState(Exchange exchange, @TempDir Path state) throws Exception {
+        String id = exchange.name();
+        SecurityFixtures.addAcls(
+                splashdam.broker(),
+                "ALLOW app READ TOPIC words",
+                "ALLOW app ALL TOPIC " + id + "-*",
+                "ALLOW app ALL GROUP " + id,
+                "ALLOW app ALL TRANSACTIONAL_ID " + id + "-*",
+                "ALLOW alice READ GROUP " + id);
+        splashdam.client().createTopicIfAbsent("words", 1, Map.of());
+        var batch = new BatchBuilder();
+        batch.begin(ByteBuffer.allocate(256));
+        batch.append(splashdam.broker().clock().millis(), null, id.getBytes(StandardCharsets.UTF_8));
+        splashdam.client().append("words", 0, batch.build()).join();
+        var builder = new StreamsBuilder();
+        builder.stream("words").groupBy((key, word) -> word).count(Materialized.as("counts"));
+        var config = StreamsConfig.of(id)
+                .withStateDir(state)
+                .withExchange(exchange)
+                .withDefaultSerdes(Serdes.String(), Serdes.String());
+        try (var app = new StreamsApp(builder.build(), config, remote);
+                var server = StateServer.start(app, "0")) {
+            app.start();
+            assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
+            assertOnlyAdmits("http://" + server + "/stores/counts/" + id, "alice", "monitor");
         }
     }
 
