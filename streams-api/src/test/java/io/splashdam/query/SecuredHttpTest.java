@@ -140,7 +140,7 @@ class SecuredHttpTest {
         var batch = new BatchBuilder();
         batch.begin(ByteBuffer.allocate(256));
         batch.append(splashdam.broker().clock().millis(), null, id.getBytes(StandardCharsets.UTF_8));
-        splashdam.client().append("words", 0, batch.build()).join();
+        splashdam.client().append("words", 0, batch.build());
         var builder = new StreamsBuilder();
         builder.stream("words").groupBy((key, word) -> word).count(Materialized.as("counts"));
         var config = StreamsConfig.of(id)
