@@ -1,5 +1,6 @@
 package io.splashdam.embedded;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
@@ -75,12 +76,17 @@ public final class Embedded implements LogClient {
         }
         Map<String, Object> settings = new HashMap<>(client.clientSettings());
         settings.putAll(clientConfig);
-        return KafkaCluster.inNode(client.cluster().nodeId(), client.bootstrapServers(), settings);
+        return KafkaCluster.inNode(client.cluster().nodeId(), client::readersOf, client.bootstrapServers(), settings);
     }
 
     @Override
     public String logId() {
         return client.cluster().clusterId();
+    }
+
+    @Override
+    public HttpUsers readersOf(String applicationId) {
+        return client.readersOf(applicationId);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.local;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ public final class LocalClient {
     private final Partitions partitions;
     private final Ring ring;
     private final Topics topics;
+    private final Function<String, HttpUsers> readers;
     private final GroupOffsets groupOffsets;
     private final TransactionalProducers transactional;
     private final @Nullable ClusterClient cluster;
@@ -53,6 +56,7 @@ public final class LocalClient {
             Partitions partitions,
             Ring ring,
             Topics topics,
+            Function<String, HttpUsers> readers,
             GroupOffsets groupOffsets,
             TransactionalProducers transactional,
             @Nullable ClusterClient cluster) {
@@ -62,6 +66,9 @@ public final class LocalClient {
         this.partitions = partitions;
         this.ring = ring;
         this.topics = topics;
+
+        this.readers = readers;
+
         this.groupOffsets = cluster == null ? groupOffsets : cluster;
     }
 
@@ -370,6 +377,11 @@ public final class LocalClient {
     /** Returns access to the committed offsets of consumer groups, which are shared with all Kafka clients. */
     public GroupOffsets groupOffsets() {
         return groupOffsets;
+    }
+
+    /** Returns the users of this broker that have READ on a group, for the HTTP endpoints of an application. */
+    public HttpUsers readersOf(String group) {
+        return readers.apply(group);
     }
 
     private long readableEnd(String topic, int partition, IsolationLevel isolation) {

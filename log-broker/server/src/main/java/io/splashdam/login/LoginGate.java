@@ -1,15 +1,13 @@
 package io.splashdam.login;
 
-import io.splashdam.tls.TlsFailures;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.splashdam.config.ListenerSecurity;
-import io.splashdam.failure.FailureText;
 import io.splashdam.net.Connection;
 import io.splashdam.net.Frame;
 import io.splashdam.net.FrameHandler;
 import io.splashdam.net.SecuredHandler;
 import io.splashdam.tls.ReloadingTls;
+import io.splashdam.tls.TlsFailures;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;

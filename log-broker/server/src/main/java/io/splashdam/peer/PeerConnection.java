@@ -1,6 +1,5 @@
 package io.splashdam.peer;
 
-import io.splashdam.tls.TlsFailures;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -23,6 +22,7 @@ import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
 import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
 import io.splashdam.tls.TlsContexts;
+import io.splashdam.tls.TlsFailures;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,5 @@
 package io.splashdam.tls;
 
-import java.util.Objects;
 import io.splashdam.config.ConfigException;
 import io.splashdam.config.KeyStoreConfig;
 import io.splashdam.failure.FailureText;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +133,8 @@ record StoreContent(KeyStoreConfig config, ByteBuffer bytes) {
     }
 
     private ConfigException unusable(Exception cause) {
-        return config.invalid("cannot be used as " + config.type() + " (" + Objects.requireNonNullElse(cause.getMessage(), "it is incomplete")
+        return config.invalid("cannot be used as " + config.type() + " ("
+                + Objects.requireNonNullElse(cause.getMessage(), "it is incomplete")
                 + "); check the type, the content and the passwords of the store");
     }
 }
