@@ -31,7 +31,6 @@ import io.splashdam.shaded.kafka.raft.MetadataLogConfig;
 import io.splashdam.shaded.kafka.raft.QuorumConfig;
 import io.splashdam.shaded.kafka.raft.RaftLog;
 import io.splashdam.shaded.kafka.raft.RaftRequest;
-import io.splashdam.shaded.kafka.raft.RaftResponse;
 import io.splashdam.shaded.kafka.raft.TimingWheelExpirationService;
 import io.splashdam.shaded.kafka.raft.internals.KafkaRaftLog;
 import io.splashdam.shaded.kafka.server.common.ApiMessageAndVersion;
@@ -74,6 +73,7 @@ public final class RaftNode {
     private final AtomicReference<String> snapshotsDisabled = new AtomicReference<>();
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final KnownVoters knownVoters;
+    private final UnknownLeaderGuard unknownLeaders;
     private volatile boolean isAutoJoinEnabled;
 
     /**
@@ -97,7 +97,8 @@ public final class RaftNode {
         Map<Integer, InetSocketAddress> staticVoters = config.controllerListener() == null ? addresses() : Map.of();
         var votes = new FileQuorumStateStore(
                 directory.log().resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());
-        client.initialize(staticVoters, votes, components.add(new Metrics()), ignored -> {});
+        unknownLeaders = new UnknownLeaderGuard(client, listener, identity.nodeId());
+        client.initialize(staticVoters, unknownLeaders.guard(votes), components.add(new Metrics()), ignored -> {});
         image.addListener(() -> knownVoters.update(voters()));
         registerLoader(logSettings);
     }
@@ -250,7 +251,7 @@ public final class RaftNode {
     public CompletableFuture<ApiMessage> handle(RequestHeader header, ApiMessage request) {
         var inbound = new RaftRequest.Inbound(
                 listener, header.correlationId(), header.apiVersion(), request, Time.SYSTEM.milliseconds());
-        return client.handle(inbound).thenApply(RaftResponse.Outbound::data).toCompletableFuture();
+        return unknownLeaders.handle(inbound).toCompletableFuture();
     }
 
     /** Returns the active controller, or nothing during an election. */

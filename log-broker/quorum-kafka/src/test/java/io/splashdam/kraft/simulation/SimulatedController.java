@@ -7,6 +7,7 @@ import io.splashdam.config.ClusterConfig;
 import io.splashdam.kraft.controller.Controllers;
 import io.splashdam.kraft.formation.FirstVoters;
 import io.splashdam.kraft.raft.LeaderWatch;
+import io.splashdam.kraft.raft.UnknownLeaderGuard;
 import io.splashdam.shaded.kafka.common.config.AbstractConfig;
 import io.splashdam.shaded.kafka.common.memory.MemoryPool;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
@@ -53,6 +54,7 @@ final class SimulatedController {
 
     private final SimulatedQuorum quorum;
     private final SimulatedTime clock;
+    private final UnknownLeaderGuard unknownLeaders;
 
     /** The requests of the current poll, sorted by receiver, because Kafka's order differs between JVMs. */
     private final Map<Integer, List<Runnable>> outbox = new TreeMap<>();
@@ -62,7 +64,9 @@ final class SimulatedController {
         this.storage = storage;
         process = quorum.network.startProcess(config.nodeId());
         clock = new SimulatedTime(process);
-        raft = startRaft(config.cluster());
+        raft = createRaft(config.cluster());
+        unknownLeaders = new UnknownLeaderGuard(raft, LISTENER, process.host());
+        raft.initialize(Map.of(), unknownLeaders.guard(storage), new Metrics(clock), ignored -> {});
         try {
             controller = Controllers.builder(config, CLUSTER_ID, raft, clock, this::onFault)
                     .setNonFatalFaultHandler(this::onFault)
@@ -72,7 +76,7 @@ final class SimulatedController {
         }
     }
 
-    private KafkaRaftClient<ApiMessageAndVersion> startRaft(ClusterConfig cluster) {
+    private KafkaRaftClient<ApiMessageAndVersion> createRaft(ClusterConfig cluster) {
         var settings = new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, cluster.raftSettings(), false));
         var channel = new LeaderWatch(new Channel(), SimulatedQuorum.HOSTS, settings, clock);
         var client = newClient(
@@ -97,25 +101,14 @@ final class SimulatedController {
                 quorum.time.random(),
                 settings);
         channel.watch(client);
-        client.initialize(Map.of(), storage, new Metrics(clock), ignored -> {});
+
         return client;
     }
 
     private void poll() {
-        try {
-            raft.poll();
-            outbox.values().forEach(requests -> requests.forEach(Runnable::run));
-            outbox.clear();
-        } catch (IllegalArgumentException | IllegalStateException e) {
-            // Before an empty node has fetched the voters, its restart or a resignation can make it exit.
-            if (storage.endOffset().offset() > 0
-                    || !e.getMessage().matches("(Unknown leader endpoints|Expected to be Follower).*")) {
-                throw e;
-            }
-            process.end();
-            quorum.time.count("empty controller exited", process.host());
-            quorum.time.after(500, () -> quorum.start(process.host(), storage));
-        }
+        raft.poll();
+        outbox.values().forEach(requests -> requests.forEach(Runnable::run));
+        outbox.clear();
     }
 
     /** The constructor that takes a message queue and random numbers is not public. */
@@ -153,9 +146,8 @@ final class SimulatedController {
             return CompletableFuture.completedStage(versions);
         }
         short version = ApiKeys.forId(request.data().apiKey()).latestVersion();
-        return raft.handle(new RaftRequest.Inbound(
-                        LISTENER, request.correlationId(), version, request.data(), clock.milliseconds()))
-                .thenApply(RaftResponse.Outbound::data);
+        return unknownLeaders.handle(new RaftRequest.Inbound(
+                LISTENER, request.correlationId(), version, request.data(), clock.milliseconds()));
     }
 
     /** The port of a controller is its host number. */
