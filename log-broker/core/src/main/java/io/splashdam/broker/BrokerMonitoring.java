@@ -12,6 +12,7 @@ import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.coordinator.group.GroupCoordinator;
 import io.splashdam.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.log.PartitionLog;
 import io.splashdam.log.directory.LogDirectory;
 import io.splashdam.log.recovery.RecoveryReport;
 import io.splashdam.observe.EventLine;
@@ -136,7 +137,9 @@ final class BrokerMonitoring {
         metrics.add(page ->
                 page.bound("transaction.coordinator.pending.max.bytes", transactions.pendingBytes(), transactionBytes));
         if (controlPlane != null) {
-            status.onJoined(controlPlane);
+            var catchUp =
+                    new CatchUp(directory.logs().stream().map(PartitionLog::id).toList());
+            status.onJoined(controlPlane, () -> catchUp.remaining(image.get()));
         }
         status.setPhase(BrokerStatus.Phase.RECOVERED);
     }

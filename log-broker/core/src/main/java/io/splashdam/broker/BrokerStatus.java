@@ -2,10 +2,12 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.Problem.Kind;
 import io.splashdam.log.PartitionLog;
+import io.splashdam.log.TopicIdPartition;
 import io.splashdam.log.directory.LogDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ public final class BrokerStatus {
     private volatile Phase phase = Phase.STARTING;
     private volatile @Nullable LogDirectory directory;
     private volatile @Nullable ControlPlane controlPlane;
+    private volatile Supplier<List<TopicIdPartition>> catchingUp = List::of;
 
     /** Lists the phases of a broker's life, in this order. {@code STOPPING} may follow any other phase. */
     public enum Phase {
@@ -41,7 +44,8 @@ public final class BrokerStatus {
         phase = Phase.RECOVERING;
     }
 
-    void onJoined(ControlPlane joined) {
+    void onJoined(ControlPlane joined, Supplier<List<TopicIdPartition>> replicasCatchingUp) {
+        catchingUp = replicasCatchingUp;
         controlPlane = joined;
     }
 
@@ -96,7 +100,21 @@ public final class BrokerStatus {
                             Kind.CONTROLLER_SESSION_LOST,
                             "the controller has fenced this broker or does not respond; check the network, and that most controllers are running"));
         }
+        if (phase == Phase.READY) {
+            addCatchUp(problems);
+        }
         return problems;
+    }
+
+    private void addCatchUp(List<Problem> problems) {
+        List<TopicIdPartition> behind = catchingUp.get();
+        if (!behind.isEmpty()) {
+            String others = behind.size() == 1 ? " is" : " and " + (behind.size() - 1) + " more are";
+            problems.add(new Problem(
+                    Kind.REPLICAS_CATCHING_UP,
+                    "the replica " + behind.get(0).directoryName() + others
+                            + " not in sync yet; wait before you stop another broker"));
+        }
     }
 
     private static void addFailedPartitions(LogDirectory opened, List<Problem> problems) {

@@ -22,7 +22,9 @@ public record Problem(Kind kind, String reason) {
         /** Writes fail because the disk is full, a quota is exceeded, or no file descriptor is available. */
         WRITES_REFUSED("writes.refused", false),
         /** The broker is fenced or cannot reach the active controller, so its metadata may be outdated. */
-        CONTROLLER_SESSION_LOST("controller.session.lost", false);
+        CONTROLLER_SESSION_LOST("controller.session.lost", false),
+        /** Some replicas have not been in sync since the start, so stopping another broker is not safe yet. */
+        REPLICAS_CATCHING_UP("replicas.catching.up", false);
 
         private final String label;
         private final boolean needsRestart;

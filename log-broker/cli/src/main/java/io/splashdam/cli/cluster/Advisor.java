@@ -125,7 +125,7 @@ final class Advisor {
             add(
                     "few-voters",
                     "the quorum has " + Words.count(voters, "voter") + ", so it tolerates no failure",
-                    "restart brokers with --quorum, listing the controllers and themselves, until three nodes vote");
+                    "restart brokers with --join and their own address in --quorum, until three nodes vote");
         }
     }
 

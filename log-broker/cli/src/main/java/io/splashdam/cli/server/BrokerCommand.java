@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.Security;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,9 @@ public final class BrokerCommand implements Callable<Integer> {
         var stopped = new CompletableFuture<Void>();
         try (var signal = new StopSignal(() -> stopped.complete(null))) {
             ClusterConfig cluster = config.cluster();
+            if (cluster != null) {
+                shortenDnsCache();
+            }
             if (cluster == null || cluster.isBroker()) {
                 runBroker(config, data, stopped);
             } else {
@@ -97,6 +101,16 @@ public final class BrokerCommand implements Callable<Integer> {
             terminal.err().println("stopping");
         }
         return ExitCode.OK.number();
+    }
+
+    /**
+     * A restarted container has a new address under its old name. By default, the JVM keeps the old address for 30 s, and a failed
+     * lookup for 10 s. It reads these properties at its first lookup.
+     */
+    private static void shortenDnsCache() {
+        for (String name : List.of("ttl", "negative.ttl")) {
+            Security.setProperty("networkaddress.cache." + name, System.getProperty("sun.net.inetaddr." + name, "1"));
+        }
     }
 
     private void runBroker(BrokerConfig config, Path data, CompletableFuture<Void> stopped) {
