@@ -156,7 +156,7 @@ final class FaultRounds {
                 distribution, sorted.size(), percentile(sorted, 50), percentile(sorted, 95), sorted);
     }
 
-    private static long percentile(List<Long> sorted, int percent) {
+    static long percentile(List<Long> sorted, int percent) {
         return sorted.get((sorted.size() * percent + 99) / 100 - 1);
     }
 }

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -30,10 +32,16 @@ final class GroupMember extends PacedClient {
      *
      * @param consumed for each partition, the offset after the last record that a member has received
      * @param committed for each partition, the highest offset whose commit was acknowledged
+     * @param failures the failed requests that the members have repeated
      */
-    record Group(String protocol, AtomicLongArray consumed, AtomicLongArray committed) {
+    record Group(
+            String protocol, AtomicLongArray consumed, AtomicLongArray committed, BlockingQueue<Exception> failures) {
         Group(String protocol) {
-            this(protocol, new AtomicLongArray(Load.PARTITIONS), new AtomicLongArray(Load.PARTITIONS));
+            this(
+                    protocol,
+                    new AtomicLongArray(Load.PARTITIONS),
+                    new AtomicLongArray(Load.PARTITIONS),
+                    new LinkedBlockingQueue<>());
         }
 
         boolean hasCommitted(long offset) {
@@ -67,6 +75,7 @@ final class GroupMember extends PacedClient {
             commit();
         } catch (RetriableException | CommitFailedException | RebalanceInProgressException e) {
             // The next step joins the group again if necessary, and repeats the commit.
+            group.failures().add(e);
         }
     }
 

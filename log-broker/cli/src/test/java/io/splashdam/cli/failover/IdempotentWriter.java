@@ -1,7 +1,11 @@
 package io.splashdam.cli.failover;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -24,6 +28,7 @@ final class IdempotentWriter extends PacedClient {
     private final AtomicLongArray acknowledged = new AtomicLongArray(Load.PARTITIONS);
     private final AtomicLongArray lastAckNs = new AtomicLongArray(Load.PARTITIONS);
     private final AtomicLong longestGapNs = new AtomicLong();
+    private final BlockingQueue<Long> latenciesMs = new LinkedBlockingQueue<>();
 
     IdempotentWriter(ProcessCluster cluster) {
         super("the idempotent producer", 25);
@@ -36,19 +41,21 @@ final class IdempotentWriter extends PacedClient {
     @Override
     void step() {
         long value = sent.getAndIncrement();
+        long sentNs = System.nanoTime();
         for (int partition = 0; partition < Load.PARTITIONS; partition++) {
             var unused = producer.send(
                     new ProducerRecord<>(TOPIC, partition, null, value),
-                    (at, failure) -> onResponse(value, at, failure));
+                    (at, failure) -> onResponse(value, sentNs, at, failure));
         }
     }
 
-    private void onResponse(long value, RecordMetadata at, Exception failure) {
+    private void onResponse(long value, long sentNs, RecordMetadata at, Exception failure) {
         if (failure != null || at.offset() != value) {
             fail(new AssertionError("Expected an acknowledgement at offset " + value + ", but got " + at, failure));
             return;
         }
         long nowNs = System.nanoTime();
+        latenciesMs.add(TimeUnit.NANOSECONDS.toMillis(nowNs - sentNs));
         long previousNs = lastAckNs.getAndSet(at.partition(), nowNs);
         if (value > 0) {
             longestGapNs.accumulateAndGet(nowNs - previousNs, Math::max);
@@ -59,6 +66,13 @@ final class IdempotentWriter extends PacedClient {
     /** Returns the longest time between two acknowledgements of one partition since the last call. */
     long takeLongestGapMs() {
         return TimeUnit.NANOSECONDS.toMillis(longestGapNs.getAndSet(0));
+    }
+
+    /** Returns the sorted latencies of the records that were acknowledged since the last call. */
+    List<Long> takeLatenciesMs() {
+        List<Long> taken = new ArrayList<>();
+        latenciesMs.drainTo(taken);
+        return taken.stream().sorted().toList();
     }
 
     /** Returns the number of records that were sent to each partition. */

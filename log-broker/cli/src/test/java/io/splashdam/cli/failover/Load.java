@@ -51,6 +51,18 @@ final class Load {
         return numbers.takeLongestGapMs();
     }
 
+    /** Returns the sorted latencies of the idempotent producer since the last call. */
+    List<Long> takeLatenciesMs() {
+        return numbers.takeLatenciesMs();
+    }
+
+    /** Returns the failed requests of consumers since the last call. A failure of a producer ends the test. */
+    List<Exception> takeFailures() {
+        List<Exception> taken = new ArrayList<>();
+        groups.forEach(group -> group.failures().drainTo(taken));
+        return taken;
+    }
+
     /** Stops the clients, and checks that the cluster contains exactly what it has acknowledged, on all replicas. */
     void stopAndVerify() throws Exception {
         numbers.stop();

@@ -34,7 +34,7 @@ final class NodeProcess {
     private final int id;
     private final Roles roles;
     private final List<String> settings;
-    private final int port = freePort();
+    private int port = freePort();
     private final int controllerPort = freePort();
     private Product product;
     private String host = "127.0.0.1";
@@ -74,6 +74,11 @@ final class NodeProcess {
             requireAlive();
             assertThat(log().indexOf(product.readyLine, logCharsAtStart)).isNotNegative();
         });
+    }
+
+    /** Sets the port for clients, if the command of {@link #runAt} has its own. */
+    void listenOn(int fixedPort) {
+        port = fixedPort;
     }
 
     void requireAlive() {

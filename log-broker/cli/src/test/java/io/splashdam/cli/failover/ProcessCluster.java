@@ -35,6 +35,7 @@ final class ProcessCluster implements AutoCloseable {
     private final Thread killOnExit = new Thread(this::killAll);
     private String id = "AAAAAAAAAAAAAAAAAAAAAQ";
     private Admin admin;
+    private String defaultClientsBootstrap;
 
     ProcessCluster(Path directory) {
         this.directory = directory;
@@ -150,7 +151,16 @@ final class ProcessCluster implements AutoCloseable {
         Map<String, Object> config = new HashMap<>(CLIENT_TIMES);
         config.putAll(Map.of("bootstrap.servers", bootstrap(), "enable.metrics.push", false));
         config.putAll(own);
+        if (defaultClientsBootstrap != null) {
+            config.keySet().removeIf(name -> name.endsWith(".ms"));
+            config.put("bootstrap.servers", defaultClientsBootstrap);
+        }
         return config;
+    }
+
+    /** Gives later clients Kafka's defaults for all timeouts and delays. */
+    void useDefaultClients(String bootstrap) {
+        defaultClientsBootstrap = bootstrap;
     }
 
     NodeProcess node(int nodeId) {
