@@ -144,6 +144,11 @@ public final class ClusterConfig {
                 && !voters.values().containsAll(bootstrapServers);
     }
 
+    /** Returns whether this node founds a cluster without asking any other, if its directory does not belong to one. */
+    public boolean foundsAlone() {
+        return controllerListener != null && voters.size() == 1 && !joinsAsVoter();
+    }
+
     /** Returns {@code inter.broker.listener.name}. The default is PLAINTEXT, or else the first listener. */
     public String interBrokerListener() {
         return interBrokerListener;

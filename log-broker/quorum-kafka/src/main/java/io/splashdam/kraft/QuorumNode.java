@@ -79,6 +79,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             startController(listener);
             raft.start();
             awaitQuorum(discovery);
+            warnIfListedAlone();
             if (cluster.controllerListener() == null && !directory.hasBrokerData()) {
                 checkFirstJoin();
             }
@@ -166,6 +167,13 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             VoterAdmission.await(raft.identity().requiredDirectoryId(), requests, waiting);
             // Otherwise the node would add itself again as soon as an operator has removed it.
             raft.setAutoJoin(false);
+        }
+    }
+
+    private void warnIfListedAlone() {
+        if (cluster.foundsAlone() && raft.voters().size() > 1) {
+            log.warn(
+                    "controller.quorum.voters lists only this node, which would found a new cluster if it lost its disk: add --join with the other nodes");
         }
     }
 

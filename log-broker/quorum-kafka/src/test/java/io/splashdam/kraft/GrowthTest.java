@@ -3,6 +3,7 @@ package io.splashdam.kraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.record.BatchBuilder;
@@ -119,6 +120,12 @@ class GrowthTest {
         cluster.start(4);
         cluster.start(1);
         assertThat(voters()).hasSize(3);
+
+        cluster.stop(1);
+        cluster.emptyDisk(1);
+        Broker replaced = cluster.start(1, Map.of("controller.quorum.bootstrap.servers", cluster.address(2)));
+        assertThat(replaced.image().clusterId())
+                .isEqualTo(cluster.broker(2).image().clusterId());
     }
 
     @Tag("soak")

@@ -50,9 +50,7 @@ public final class SingleNodeConversion {
      * directory would irreversibly become a second cluster.
      */
     public boolean isRequested() throws IOException {
-        boolean isOnlyVoter =
-                cluster.controllerListener() != null && cluster.voters().size() == 1 && !cluster.joinsAsVoter();
-        return isOnlyVoter && cluster.isBroker() && QuorumDirectory.isOfSingleNode(disk);
+        return cluster.foundsAlone() && cluster.isBroker() && QuorumDirectory.isOfSingleNode(disk);
     }
 
     /** Converts the directory. After a failure, the next start can do so again. */
