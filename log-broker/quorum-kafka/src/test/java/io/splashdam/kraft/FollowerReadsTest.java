@@ -1,5 +1,6 @@
 package io.splashdam.kraft;
 
+import io.splashdam.login.ClientSecurity;
 import static io.splashdam.kraft.RackCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -226,8 +227,7 @@ class FollowerReadsTest {
 
     private static ApiMessage ask(int id, ApiMessage request, int version) throws IOException {
         try (var connection = new BlockingConnection(
-                cluster.nodes.broker(id).config().network().listeners().get(0).bind())) {
-            return connection.send(request, version);
+                cluster.nodes.broker(id).config().network().listeners().get(0).bind(), ClientSecurity.PLAINTEXT)) { return connection.send(request, version);
         }
     }
 }
