@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -272,6 +274,10 @@ public final class Backup {
     /** Copies files with the directories that they need, and returns when they are on the disk. */
     record Copy(Path source, Path target, List<BackupFile> files, Progress progress) {
         Manifest run() throws IOException {
+            if (files.stream().anyMatch(file -> file.path().equals(SECURED))) {
+                hideFromOthers();
+            }
+
             long total = new Manifest(files).bytes();
             long[] done = new long[1];
             Set<Path> directories = new HashSet<>(Set.of(target));
@@ -289,6 +295,17 @@ public final class Backup {
                 DurableFiles.forceDirectory(each);
             }
             return new Manifest(copied);
+        }
+
+        /** The copy contains the records and credentials that {@code splashdam secure} has hidden from other users of the machine. */
+        private void hideFromOthers() throws IOException {
+            try {
+                Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(target));
+                permissions.removeAll(PosixFilePermissions.fromString("------rwx"));
+                Files.setPosixFilePermissions(target, permissions);
+            } catch (UnsupportedOperationException | FileSystemException e) {
+                // The file system has no such permissions, or the folder is a volume whose owner has chosen them.
+            }
         }
 
         private void createDirectories(String path, Set<Path> created) throws IOException {

@@ -40,15 +40,21 @@ record BrokerHttpUsers(
                 return allows("User:" + login.user(), peer) ? Verdict.ALLOWED : Verdict.DENIED;
             }
         } catch (CompletionException overloaded) {
+            // A remembered password would have been accepted, so this may be a wrong guess.
+            auditFailure(login, peer, "too many logins are waiting");
             return Verdict.UNAVAILABLE;
         }
+        auditFailure(login, peer, "wrong user or password");
+        return Verdict.UNKNOWN_USER;
+    }
+
+    private void auditFailure(Login login, InetAddress peer, String reason) {
         audit.refusal(EventLine.of("login.failed")
                 .with("listener", LISTENER)
                 .with("address", peer.getHostAddress())
                 .with("mechanism", "Basic")
                 .with("user", login.user())
-                .with("reason", "wrong user or password"));
-        return Verdict.UNKNOWN_USER;
+                .with("reason", reason));
     }
 
     private boolean allows(String principal, InetAddress peer) {

@@ -86,6 +86,21 @@ public final class AuthenticationConfig {
 
     /** Returns warnings about settings that suggest a protection that does not exist. */
     List<String> warnings() {
+        List<String> warnings = new ArrayList<>(unusedSettings());
+        for (String listener : opened.keySet()) {
+            if (protocol(listener) == SecurityProtocol.SASL_SSL
+                    && !settings.required(AuthenticationSettings.CLIENT_AUTH).equals("none")) {
+                Setting own = scope(listener).prefixed(AuthenticationSettings.CLIENT_AUTH);
+                if (!settings.isGiven(own)) {
+                    warnings.add("ssl.client.auth does not apply to SASL_SSL, so the listener " + listener
+                            + " asks for no certificate; set " + own.name());
+                }
+            }
+        }
+        return warnings;
+    }
+
+    private List<String> unusedSettings() {
         List<String> unused = new ArrayList<>();
         for (String key : settings.givenKeys()) {
             if (key.startsWith(AuthenticationSettings.LISTENER_PREFIX)

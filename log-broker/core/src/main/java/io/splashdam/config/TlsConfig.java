@@ -56,6 +56,19 @@ public record TlsConfig(
         return config;
     }
 
+    /** Returns a copy with the key store of other settings. */
+    public TlsConfig withKeysOf(TlsConfig other) {
+        return new TlsConfig(
+                other.keys,
+                trusted,
+                clientCertificate,
+                protocols,
+                cipherSuites,
+                verifiesHost,
+                allowsOtherSubject,
+                allowsOtherHosts);
+    }
+
     private static ClientCertificate clientCertificate(ListenerScope scope, SecurityProtocol protocol) {
         if (!protocol.hasSasl() && scope.bool(AuthenticationSettings.REQUIRED)) {
             return ClientCertificate.REQUIRED;

@@ -134,6 +134,14 @@ class AuthenticationConfigTest {
                 .anyMatch(line -> line.contains("ssl.keystore.location"));
     }
 
+    @Test
+    void clientCertificatesThatASaslListenerDoesNotAskForCauseAWarning() {
+        String own = "listener.name.sasl_ssl.ssl.client.auth";
+
+        assertThat(load("ssl.client.auth=required").warnings()).anyMatch(line -> line.contains(own));
+        assertThat(load("ssl.client.auth=required", own + "=none").warnings()).noneMatch(line -> line.contains(own));
+    }
+
     private static ListenerSecurity listenerOf(BrokerConfig config) {
         return config.authentication()
                 .listener(config.network().listeners().get(0).bind());

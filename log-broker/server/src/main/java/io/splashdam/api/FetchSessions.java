@@ -1,6 +1,7 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.config.TopicNames;
 import io.splashdam.wire.FetchRequest;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -95,7 +96,7 @@ public final class FetchSessions {
         session.update(request, true);
         cachedSession.usedMs = nowMs;
         count(cachedSession);
-        if (partitions > MAX_PARTITIONS) {
+        if (partitions > MAX_PARTITIONS || hasOverlongName(request)) {
             remove(session.id());
             return SessionLookup.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
         }
@@ -107,7 +108,7 @@ public final class FetchSessions {
     }
 
     private SessionLookup opened(FetchRequest request, long nowMs, String principal) {
-        if (!evictFor(request.partitions().size(), nowMs)) {
+        if (hasOverlongName(request) || !evictFor(request.partitions().size(), nowMs)) {
             return SessionLookup.NO_SESSION;
         }
         CachedSession cachedSession =
@@ -117,6 +118,17 @@ public final class FetchSessions {
         byId.put(cachedSession.session.id(), cachedSession);
         count(cachedSession);
         return new SessionLookup(ErrorCode.NONE, cachedSession.session, false);
+    }
+
+    /** A session needs no permission, and with names of 32 KiB its partitions would use up the heap. */
+    private static boolean hasOverlongName(FetchRequest request) {
+        for (FetchRequest.FetchPartition wanted : request.partitions()) {
+            String name = wanted.topic().name();
+            if (name != null && name.length() > TopicNames.MAX_LENGTH) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean evictFor(int forPartitions, long nowMs) {

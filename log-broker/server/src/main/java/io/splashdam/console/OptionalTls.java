@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.splashdam.access.HttpUsers;
+import io.splashdam.net.TlsReplyLimit;
 import javax.net.ssl.SSLEngine;
 
 /** Serves HTTP and HTTPS on the same port, so that health checks need no certificate. Owned by the connection's event loop. */
@@ -23,6 +24,7 @@ final class OptionalTls extends ChannelInboundHandlerAdapter {
         SSLEngine engine = bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD ? users.newServerEngine() : null;
         if (engine != null) {
             context.pipeline().addAfter(context.name(), null, new SslHandler(engine));
+            context.pipeline().addFirst(new TlsReplyLimit());
         }
         context.pipeline().remove(this);
         context.fireChannelRead(bytes);

@@ -146,13 +146,21 @@ public final class NodeAuthentication implements Authentication {
         return settings().protocol(listener).hasTls() ? tlsByListener.computeIfAbsent(listener, this::load) : null;
     }
 
-    /** A dynamic setting can only be corrected while the broker runs, so the static one replaces it if it is unusable. */
+    /**
+     * A dynamic setting can only be corrected while the broker runs, so the static one replaces it if it is unusable. The key
+     * store is replaced first, because the static trust store may contain an authority that has been removed since.
+     */
     private ReloadingTls load(String listener) {
-        try {
-            return new ReloadingTls(listener, tlsOf(config.current(), listener), clock);
-        } catch (ConfigException reportedByNextReload) {
-            return new ReloadingTls(listener, tlsOf(config.initial(), listener), clock);
+        TlsConfig initial = tlsOf(config.initial(), listener);
+        for (boolean hasCurrentKeys : List.of(true, false)) {
+            try {
+                TlsConfig current = tlsOf(config.current(), listener);
+                return new ReloadingTls(listener, hasCurrentKeys ? current : current.withKeysOf(initial), clock);
+            } catch (ConfigException e) {
+                // The next reload reports it.
+            }
         }
+        return new ReloadingTls(listener, initial, clock);
     }
 
     private void reload() {

@@ -157,6 +157,7 @@ final class SaslSession {
     /** Pauses the connection, because a client may send its first requests without waiting for the result. */
     private void evaluate(String message, Reply reply) {
         connection.pause();
+        String used = mechanism;
         var unused = Objects.requireNonNull(exchange)
                 .evaluate(message)
                 .thenAcceptAsync(
@@ -168,8 +169,11 @@ final class SaslSession {
                         },
                         connection::execute)
                 .exceptionally(failure -> {
+                    String reason = "its login cannot be verified now, probably because too many are waiting";
+                    // A remembered password would have been accepted, so this may be a wrong guess.
+                    context.audit().failed(connection, used, "", reason);
                     // Clients retry after a closed connection, but give up after an error.
-                    connection.close("its login cannot be verified now, probably because too many are waiting");
+                    connection.close(reason);
                     return null;
                 });
     }

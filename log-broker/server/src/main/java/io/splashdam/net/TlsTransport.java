@@ -47,7 +47,7 @@ final class TlsTransport extends ChunkedWriteHandler {
         tls.setHandshakeTimeoutMillis(0);
         tls.setCloseNotifyFlushTimeoutMillis(CLOSE_TIMEOUT_MS);
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(CHUNK_BYTES, 2 * CHUNK_BYTES));
-        channel.pipeline().addLast(tls, new TlsTransport(tls, connection, handler));
+        channel.pipeline().addLast(new TlsReplyLimit(), tls, new TlsTransport(tls, connection, handler));
         return true;
     }
 

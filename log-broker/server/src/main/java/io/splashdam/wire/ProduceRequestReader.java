@@ -18,6 +18,9 @@ final class ProduceRequestReader {
     /** Minimum size of a topic: the length of its name and the number of its partitions. */
     private static final int LEAST_TOPIC_BYTES = 2;
 
+    /** Partitions are decoded before they are authorized, and the largest frame has room for 17 million empty ones. */
+    private static final int MAX_PARTITIONS = 100_000;
+
     private ProduceRequestReader() {}
 
     static ProduceRequest read(ByteBufReadable in, short version) {
@@ -30,7 +33,11 @@ final class ProduceRequestReader {
         for (int topics = in.count(isFlexible, LEAST_TOPIC_BYTES); topics > 0; topics--) {
             RequestedTopic topic =
                     isById ? RequestedTopic.withId(in.uuid()) : RequestedTopic.named(in.string(isFlexible));
-            for (int left = in.count(isFlexible, LEAST_PARTITION_BYTES); left > 0; left--) {
+            int count = in.count(isFlexible, LEAST_PARTITION_BYTES);
+            if (partitions.size() + count > MAX_PARTITIONS) {
+                throw new MalformedRequestException("it has more than " + MAX_PARTITIONS + " partitions");
+            }
+            for (int left = count; left > 0; left--) {
                 partitions.add(new ProduceRequest.ProducePartition(topic, in.readInt(), in.records(isFlexible)));
                 in.skipTags(isFlexible);
             }

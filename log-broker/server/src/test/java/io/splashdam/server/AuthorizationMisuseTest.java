@@ -16,6 +16,7 @@ import io.splashdam.cluster.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.junit.jupiter.api.AfterEach;
@@ -185,6 +187,45 @@ class AuthorizationMisuseTest {
                         .ask(request, 2, ListTransactionsResponseData.class)
                         .errorCode())
                 .isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION.code());
+    }
+
+    @Test
+    void longGroupInAFilterCannotBeRepeated() {
+        for (String repetition : List.of("{200}", "\\Q\\E{200}")) {
+            var request = new ListTransactionsRequestData()
+                    .setTransactionalIdPattern("(" + "a".repeat(9_000) + ")" + repetition);
+
+            assertThat(node.as("eve")
+                            .ask(request, 2, ListTransactionsResponseData.class)
+                            .errorCode())
+                    .isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION.code());
+        }
+    }
+
+    @Test
+    void sessionDoesNotKeepNamesThatNoTopicCanHave() {
+        RawClient eve = node.as("eve");
+        String name = "x".repeat(32_000);
+        int session = ask(eve, fetch("secret").setSessionEpoch(0)).sessionId();
+
+        assertThat(ask(eve, fetch(name).setSessionEpoch(0)).sessionId()).isZero();
+        assertThat(ask(eve, fetch(name).setSessionId(session).setSessionEpoch(1))
+                        .errorCode())
+                .isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code());
+    }
+
+    @Test
+    void produceRequestWithCountlessPartitionsIsNotDecoded() {
+        var request = new ProduceRequestData().setAcks((short) 1);
+        for (String topic : List.of("orders", "secret")) {
+            request.topicData()
+                    .add(new ProduceRequestData.TopicProduceData()
+                            .setName(topic)
+                            .setPartitionData(
+                                    Collections.nCopies(50_001, new ProduceRequestData.PartitionProduceData())));
+        }
+
+        assertThat(node.as("eve").send(request, 9).isClosedByBroker()).isTrue();
     }
 
     @Test

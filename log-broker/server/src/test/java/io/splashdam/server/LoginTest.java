@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.splashdam.access.HttpUsers;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.ScramMechanism;
 import io.splashdam.net.Leaks;
@@ -119,6 +120,26 @@ class LoginTest {
         }
         assertThat(rejection(connect(), "PLAIN", "bob" + ALICE)).contains("authorization id");
         assertThat(rejection(connect(), "PLAIN", ALICE + "\0")).contains("not valid");
+    }
+
+    /** A remembered password is accepted without the verifiers, so their refusal tells a client that its guess was wrong. */
+    @Test
+    void guessIsAuditedEvenIfItCannotBeVerified() throws Exception {
+        start();
+        login("PLAIN", ALICE);
+        secured.broker().authentication().close();
+
+        assertServed(login("PLAIN", ALICE));
+        assertThat(handshake(connect(), "PLAIN")
+                        .send(message("\0alice\0guess"), 1)
+                        .isClosedByBroker())
+                .isTrue();
+        assertThat(secured.broker()
+                        .client()
+                        .readersOf("app")
+                        .check(new HttpUsers.Login("alice", "guess"), InetAddress.getLoopbackAddress()))
+                .isEqualTo(HttpUsers.Verdict.UNAVAILABLE);
+        assertThat(secured.broker().audit().refusalCount()).isEqualTo(2);
     }
 
     @Test

@@ -4,7 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.OpenSslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.splashdam.config.AuthorizerConfig;
 import io.splashdam.config.TlsConfig;
 import io.splashdam.net.Buffers;
 import io.splashdam.net.Leaks;
@@ -13,6 +20,7 @@ import io.splashdam.tls.Identity;
 import io.splashdam.tls.ReloadingTls;
 import io.splashdam.tls.TlsContexts;
 import java.io.DataInputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
@@ -28,6 +36,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -169,6 +179,116 @@ class TlsTest {
         }
     }
 
+    /** A further handshake of TLS 1.3 is a KeyUpdate, which the JDK answers. */
+    @Test
+    @Tag("soak")
+    void keyUpdatesOfAClientThatDoesNotReadCloseItsConnection() throws Exception {
+        secured.start(
+                "SASL_SSL",
+                "ssl.cipher.suites=TLS_AES_128_GCM_SHA256",
+                "connection.login.timeout.ms=1h",
+                "console.listener=127.0.0.1:0",
+                "console.request.timeout.ms=1h");
+        for (int port :
+                List.of(secured.listener().port(), secured.broker().console().port())) {
+            try (var socket = (SSLSocket) context(null).getSocketFactory().createSocket("127.0.0.1", port)) {
+                socket.startHandshake();
+                assertThatThrownBy(() -> {
+                            for (int i = 0; i < 400_000; i++) {
+                                socket.startHandshake();
+                            }
+                        })
+                        .isInstanceOf(IOException.class);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssl.enabled.protocols=TLSv1.3",
+                "ssl.enabled.protocols=TLSv1.2",
+                "ssl.cipher.suites=TLS_AES_256_GCM_SHA384"
+            })
+    void clientThatReconnectsWithItsSessionKeepsItsUser(String setting) throws Exception {
+        secured.start(
+                "SSL",
+                setting,
+                "ssl.client.auth=required",
+                "authorizer.class.name=" + AuthorizerConfig.STANDARD,
+                "super.users=User:CN=Bob");
+        SSLContext context = context(secured.issue("CN=Bob"));
+        byte[] describeLogDirs = HexFormat.of().parseHex("0000000e0023000100000000000000000000");
+        for (int i = 0; i < 3; i++) {
+            try (Socket socket = context.getSocketFactory()
+                    .createSocket("127.0.0.1", secured.listener().port())) {
+                socket.getOutputStream().write(describeLogDirs);
+                assertThat(socket.getInputStream().read()).isZero();
+            }
+        }
+
+        assertThat(secured.broker().audit().refusalCount()).isZero();
+    }
+
+    @Test
+    void clientsForReplicationAndForTheQuorumVerifyTheHostName() throws Exception {
+        TlsConfig config =
+                secured.start("SSL").broker().config().authentication().tls("SECURE");
+        TlsContexts tls = new ReloadingTls("SECURE", config, InstantSource.system()).current();
+        List<Function<String, SslHandler>> clients = List.of(
+                host -> tls.client().newHandler(ByteBufAllocator.DEFAULT, host, 1),
+                host -> new SslHandler(tls.clientEngine(host, 1)));
+
+        for (var client : clients) {
+            assertThat(completesHandshake(client.apply("localhost"))).isTrue();
+            assertThat(completesHandshake(client.apply("other.example"))).isFalse();
+            assertThat(completesHandshake(client.apply("10.0.0.1"))).isFalse();
+        }
+    }
+
+    private boolean completesHandshake(SslHandler client) throws InterruptedException {
+        var loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try {
+            var unused = new Bootstrap()
+                    .group(loop)
+                    .channel(NioSocketChannel.class)
+                    .handler(client)
+                    .connect("127.0.0.1", secured.listener().port())
+                    .sync();
+            return client.handshakeFuture().await().isSuccess();
+        } finally {
+            assertThat(loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.MINUTES))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void removedAuthorityIsNotTrustedAgainIfTheKeyStoreIsLost() throws Exception {
+        var next = CertificateAuthority.create("CN=Next CA", SecuredBroker.days(-1), SecuredBroker.days(1));
+        Path keys = secured.write("next.pem", secured.issue("CN=node").pem());
+        Path trusted = secured.write("next-ca.pem", next.identity().certificatesPem());
+        Map<String, String> stores = Map.of(
+                PREFIX + "location",
+                keys.toString(),
+                "listener.name.secure.ssl.truststore.location",
+                trusted.toString());
+        secured.start("SSL", "ssl.client.auth=required");
+        assertThat(secured.broker()
+                        .brokers()
+                        .replaceConfigs("1", stores, false)
+                        .join()
+                        .isDone())
+                .isTrue();
+        secured.close();
+        Files.delete(keys);
+
+        secured.start("SSL", "ssl.client.auth=required");
+
+        assertThat(isServed(secured.issue("CN=Bob"))).isFalse();
+        assertThat(isServed(next.issue("CN=Bob", List.of(), SecuredBroker.days(-1), SecuredBroker.days(1))))
+                .isTrue();
+    }
+
     @Test
     void certificateIsReloadedUnderLoad() throws Exception {
         reloadUnderLoad(5);
@@ -300,6 +420,12 @@ class TlsTest {
     }
 
     private SSLSocket connect(Identity client) throws Exception {
+        return (SSLSocket) context(client)
+                .getSocketFactory()
+                .createSocket("127.0.0.1", secured.listener().port());
+    }
+
+    private SSLContext context(Identity client) throws Exception {
         KeyStore store = store("JKS", client);
         var keys = KeyManagerFactory.getInstance("SunX509");
         keys.init(store, SecuredBroker.PASSWORD.toCharArray());
@@ -307,8 +433,7 @@ class TlsTest {
         trust.init(store);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return (SSLSocket) context.getSocketFactory()
-                .createSocket("127.0.0.1", secured.listener().port());
+        return context;
     }
 
     private KeyStore store(String type, Identity identity) throws Exception {

@@ -25,6 +25,9 @@ public final class TopicRegexes {
      */
     private static final long MAX_REPETITIONS = 10_000;
 
+    /** The maximum length of an expression after its repeated groups have been copied, which the compiler does. */
+    private static final long MAX_EXPANDED_CHARS = 200_000;
+
     private TopicRegexes() {}
 
     /** Returns whether an expression is valid, and small enough to be compiled. */
@@ -39,6 +42,11 @@ public final class TopicRegexes {
         }
         if (repetitions(regex) > MAX_REPETITIONS) {
             return invalid(regex, "its repetitions multiply to more than " + MAX_REPETITIONS);
+        }
+        // An empty quotation, \Q\E, may stand between a group and its count.
+        boolean repeatsGroup = regex.contains("){") || regex.contains("\\E{");
+        if (repeatsGroup && repetitions(regex) * regex.length() > MAX_EXPANDED_CHARS) {
+            return invalid(regex, "its length times its repetitions is more than " + MAX_EXPANDED_CHARS);
         }
         try {
             Pattern.compile(regex);
