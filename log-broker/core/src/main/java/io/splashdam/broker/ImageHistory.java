@@ -3,6 +3,7 @@ package io.splashdam.broker;
 import io.splashdam.cluster.BrokerImage;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.PartitionImage;
+import io.splashdam.cluster.TopicChanges;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.history.StateChange;
 import io.splashdam.history.StateChange.Kind;
@@ -24,17 +25,12 @@ final class ImageHistory {
     }
 
     /** Returns the changes of all brokers, and of the partitions that have or had a replica here. */
-    // Images share the topics that have not changed.
-    @SuppressWarnings("ReferenceEquality")
     static List<StateChange> between(ClusterImage before, ClusterImage after) {
         var history = new ImageHistory(before, after);
         history.addBrokers();
-        before.topics().stream()
-                .filter(topic -> after.topic(topic.id()) == null)
-                .forEach(history::addDeleted);
-        after.topics().stream()
-                .filter(topic -> before.topic(topic.id()) != topic)
-                .forEach(history::addChanged);
+        TopicChanges topics = TopicChanges.between(before, after);
+        topics.deleted().forEach(history::addDeleted);
+        topics.changed().forEach(history::addChanged);
         return history.changes;
     }
 

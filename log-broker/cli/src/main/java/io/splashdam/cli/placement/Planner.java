@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -21,7 +22,7 @@ public final class Planner {
     /**
      * The brokers of a plan. One that is neither a target nor leaving keeps its replicas, but gets no more.
      *
-     * @param targets the brokers that may get replicas; earlier ones are preferred at equal load
+     * @param targets the brokers that may get replicas; earlier ones get the first
      * @param leaving the brokers that must lose their replicas
      * @param racks the rack of each broker that has one
      */
@@ -102,7 +103,13 @@ public final class Planner {
     private Comparator<Integer> bySuitability(Draft draft) {
         return Comparator.<Integer>comparingInt(id -> draft.inRackOf(id, id))
                 .thenComparingInt(id -> loads.countOfTopic(id, draft.topic()))
-                .thenComparingInt(loads::count);
+                .thenComparingInt(loads::count)
+                .thenComparingInt(id -> loads.count(id) == 0 ? 0 : scatter(draft, id));
+    }
+
+    /** Breaks ties differently for each partition. In a fixed order, one broker would inherit all leaderships of a failed one. */
+    private static int scatter(Draft draft, int broker) {
+        return new SplittableRandom(((long) draft.original.id().hashCode() << 32) + broker).nextInt();
     }
 
     private void balanceReplicas() {

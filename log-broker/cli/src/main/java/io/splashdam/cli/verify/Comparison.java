@@ -63,7 +63,7 @@ final class Comparison {
     }
 
     private static boolean differ(@Nullable Stored expected, @Nullable Stored actual, boolean isCompacted) {
-        return expected == null || actual == null
+        return (expected == null || actual == null)
                 ? !isCompacted
                 : !expected.content().equals(actual.content());
     }

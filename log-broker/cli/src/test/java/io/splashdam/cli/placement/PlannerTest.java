@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,6 +136,22 @@ class PlannerTest {
 
         assertThat(replicasOn(planned(before, only(ids(3)), true).subList(48, 54), 3))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void leadershipsOfAFailedBrokerGoToSeveralOthers() {
+        List<Placement> before = IntStream.range(0, 120)
+                .mapToObj(i -> partition("t", i, List.of(9), 0, 3))
+                .toList();
+
+        List<Placement> after = planned(before, new Planner.Brokers(ids(6), Set.of(9), Map.of()), true);
+
+        assertThat(after.stream()
+                        .map(Placement::replicas)
+                        .filter(replicas -> replicas.get(0) == 1)
+                        .map(replicas -> replicas.get(1))
+                        .distinct())
+                .hasSizeGreaterThan(3);
     }
 
     @Test
