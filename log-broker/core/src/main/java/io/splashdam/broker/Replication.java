@@ -45,6 +45,11 @@ final class Replication implements MetadataListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Replication.class);
     private static final long TICK_MS = 250;
 
+    /** A tick visits all replicas. With thousands of them it runs less often, so that an idle broker uses little CPU. */
+    private static final int REPLICAS_PER_TICK_MS = 4;
+
+    private static final long MAX_TICK_MS = 1_000;
+
     /** The leader epoch of a replica that has no role yet. */
     private static final int NO_EPOCH = -1;
 
@@ -288,8 +293,8 @@ final class Replication implements MetadataListener, AutoCloseable {
         if (isClosed) {
             return;
         }
-        scheduler.schedule(TICK_MS, this::tick);
         List<Partition> all = partitions.all();
+        scheduler.schedule(Math.max(TICK_MS, Math.min(MAX_TICK_MS, all.size() / REPLICAS_PER_TICK_MS)), this::tick);
         boolean isFailed = storage.directory().isFailed();
         for (Partition each : all) {
             Leadership leadership = each.leadership();
