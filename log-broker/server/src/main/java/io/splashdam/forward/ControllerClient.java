@@ -2,13 +2,9 @@ package io.splashdam.forward;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.controller.Controller.Outcome;
+import io.splashdam.outgoing.OutgoingRequest;
 import io.splashdam.shaded.kafka.common.errors.RetriableException;
-import io.splashdam.shaded.kafka.common.message.ApiMessageType;
-import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
-import io.splashdam.shaded.kafka.common.message.ResponseHeaderData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.protocol.MessageUtil;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -36,17 +32,8 @@ public final class ControllerClient {
 
     /** Sends a request on behalf of a client, in the version that the client has used. */
     public CompletableFuture<ApiMessage> send(ApiMessage request, short version, String clientId) {
-        ApiMessageType api = ApiMessageType.fromApiKey(request.apiKey());
-        RequestHeaderData header = new RequestHeaderData()
-                .setRequestApiKey(request.apiKey())
-                .setRequestApiVersion(version)
-                .setCorrelationId(correlationIds.incrementAndGet())
-                .setClientId(clientId);
-        ByteBuffer head = MessageUtil.toByteBufferAccessor(header, api.requestHeaderVersion(version))
-                .buffer();
-        ByteBuffer body = MessageUtil.toByteBufferAccessor(request, version).buffer();
-        ByteBuffer bytes = ByteBuffer.allocate(head.remaining() + body.remaining());
-        return forward.apply(bytes.put(head).put(body).flip()).thenApply(response -> decode(api, version, response));
+        var outgoing = new OutgoingRequest(request, version, correlationIds.getAndIncrement());
+        return forward.apply(outgoing.encode(clientId)).thenApply(outgoing::decodeResponse);
     }
 
     /** Sends a request of this broker. The result does not fail: without a response, it is an outcome with an error. */
@@ -82,13 +69,5 @@ public final class ControllerClient {
         }
         return new Outcome(
                 error, message == null || message.isEmpty() ? "The controller returned " + error + "." : message, null);
-    }
-
-    private static ApiMessage decode(ApiMessageType api, short version, ByteBuffer bytes) {
-        ByteBufferAccessor in = new ByteBufferAccessor(bytes.duplicate());
-        new ResponseHeaderData().read(in, api.responseHeaderVersion(version));
-        ApiMessage response = api.newResponse();
-        response.read(in, version);
-        return response;
     }
 }

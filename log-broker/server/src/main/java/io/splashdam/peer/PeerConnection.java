@@ -10,14 +10,10 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.splashdam.net.Buffers;
-import io.splashdam.shaded.kafka.common.message.ApiMessageType;
+import io.splashdam.outgoing.OutgoingRequest;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
 import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData;
-import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
-import io.splashdam.shaded.kafka.common.message.ResponseHeaderData;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -63,7 +59,7 @@ final class PeerConnection {
             BiConsumer<ApiMessage, ByteBuf> onResponse,
             Consumer<String> onFailure) {}
 
-    private record Sent(Request request, short version, int correlationId) {}
+    private record Sent(Request request, OutgoingRequest wire) {}
 
     /** @param isPeerOnline ends the wait for a silent broker as soon as the controller has fenced it */
     PeerConnection(EventLoop loop, String clientId, BooleanSupplier isPeerOnline) {
@@ -146,7 +142,7 @@ final class PeerConnection {
     }
 
     private void write(Request request, short version) {
-        Sent sent = new Sent(request, version, nextCorrelationId++);
+        Sent sent = new Sent(request, new OutgoingRequest(request.body(), version, nextCorrelationId++));
         inFlight.add(sent);
         Channel open = Objects.requireNonNull(channel);
         try {
@@ -157,32 +153,16 @@ final class PeerConnection {
     }
 
     private ByteBuf encode(Sent sent) {
-        ApiMessage body = sent.request().body();
-        short headerVersion = ApiMessageType.fromApiKey(body.apiKey()).requestHeaderVersion(sent.version());
-        RequestHeaderData header = new RequestHeaderData()
-                .setRequestApiKey(body.apiKey())
-                .setRequestApiVersion(sent.version())
-                .setCorrelationId(sent.correlationId())
-                .setClientId(clientId);
-        ObjectSerializationCache cache = new ObjectSerializationCache();
-        int size = header.size(cache, headerVersion) + body.size(cache, sent.version());
-        ByteBuffer bytes = ByteBuffer.allocate(LENGTH_BYTES + size).putInt(size);
-        header.write(new ByteBufferAccessor(bytes), cache, headerVersion);
-        body.write(new ByteBufferAccessor(bytes), cache, sent.version());
-        return Buffers.pool().directBuffer(bytes.capacity()).writeBytes(bytes.array());
+        ByteBuffer bytes = sent.wire().encode(clientId);
+        return Buffers.pool()
+                .directBuffer(LENGTH_BYTES + bytes.remaining())
+                .writeInt(bytes.remaining())
+                .writeBytes(bytes);
     }
 
     private void onFrame(ByteBuf frame) {
         Sent sent = inFlight.element();
-        ApiMessageType type = ApiMessageType.fromApiKey(sent.request().body().apiKey());
-        ByteBufferAccessor in = new ByteBufferAccessor(frame.nioBuffer());
-        int correlationId = new ResponseHeaderData(in, type.responseHeaderVersion(sent.version())).correlationId();
-        if (correlationId != sent.correlationId()) {
-            throw new IllegalStateException(
-                    "Expected correlation id " + sent.correlationId() + ", but it was " + correlationId);
-        }
-        ApiMessage response = type.newResponse();
-        response.read(in, sent.version());
+        ApiMessage response = sent.wire().decodeResponse(frame.nioBuffer());
         silentMs = 0;
         sent.request().onResponse().accept(response, frame);
         // Removed last, so that the request fails if its response cannot be processed.
