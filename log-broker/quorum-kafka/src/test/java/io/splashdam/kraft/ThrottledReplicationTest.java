@@ -63,7 +63,7 @@ class ThrottledReplicationTest {
 
         assertThat(copiedBytes(role)).isZero();
         assertThat(throttledBytes(role) - before)
-                .isGreaterThanOrEqualTo(copiedBytes(inSync))
+                .isGreaterThanOrEqualTo((double) copiedBytes(inSync))
                 .isPositive();
         cluster.throttle(role, "1mb");
         SOON.until(() -> cluster.isInSync(2, role));
@@ -78,7 +78,7 @@ class ThrottledReplicationTest {
         long totalBytes = (long) RATE * SECONDS;
         cluster.create(topic, PARTITIONS, 1);
         for (int i = 0; i < totalBytes / VALUE.length(); i++) {
-            producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, VALUE));
+            var unused = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, VALUE));
         }
         producer.flush();
         for (String role : roles.split(" ", -1)) {

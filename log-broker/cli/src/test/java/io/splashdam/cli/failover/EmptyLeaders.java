@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -52,7 +53,7 @@ final class EmptyLeaders implements AutoCloseable {
                 connection.write(RequestUtils.serialize(
                         responseHeader.data(), responseHeader.headerVersion(), response, header.apiVersion()));
             }
-        } catch (IOException | InterruptedException ended) {
+        } catch (IOException | InterruptedException | RejectedExecutionException ended) {
             // The follower has disconnected, or the test is over.
         }
     }
