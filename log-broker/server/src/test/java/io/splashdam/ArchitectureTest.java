@@ -95,7 +95,11 @@ class ArchitectureTest {
     static final ArchRule kafkaIsForWireAndApi = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.splashdam.wire..", "io.splashdam.api..", "io.splashdam.forward..", "io.splashdam.peer..")
+                    "io.splashdam.wire..",
+                    "io.splashdam.api..",
+                    "io.splashdam.forward..",
+                    "io.splashdam.peer..",
+                    "io.splashdam.outgoing..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(KAFKA);
