@@ -38,7 +38,10 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
     /** A client notices a silent broker only by this timeout. Kafka's 30 s would stall tasks long after the failover. */
     private static final long MAX_REQUEST_TIMEOUT_MS = 10_000;
 
-    private static final int LINGER_MS = 100;
+    /** Applies to the first attempt and then doubles. With Kafka's 10 s, one silent broker would expire a transaction. */
+private static final long CONNECT_TIMEOUT_MS = 2_000;
+
+private static final int LINGER_MS = 100;
 
     /**
      * The shortest timeout that brokers allow by default. The tasks of a failed member are not processed during this
@@ -95,7 +98,9 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
         return all;
     }
 
-    /** Returns the settings of a consumer that reads records to process. */
+    long adminRequestTimeoutMs() { return NumericSetting.number("request.timeout.ms", admin().get("request.timeout.ms"), timeoutMs); }
+
+/** Returns the settings of a consumer that reads records to process. */
     Map<String, Object> mainConsumer(IsolationLevel isolation) {
         return consumer(isolation, "main.consumer.");
     }
@@ -207,7 +212,7 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
      */
     private Map<String, Object> base(String... prefixes) {
         Map<String, Object> all = new HashMap<>();
-        all.put("request.timeout.ms", (int) Math.min(MAX_REQUEST_TIMEOUT_MS, timeoutMs - 500));
+        all.put("request.timeout.ms", (int) Math.min(MAX_REQUEST_TIMEOUT_MS, timeoutMs - 500)); all.put("socket.connection.setup.timeout.ms", CONNECT_TIMEOUT_MS);
         userSettings.forEach((key, value) -> {
             if (PREFIXES.stream().noneMatch(key::startsWith)) {
                 all.put(key, value);

@@ -1,5 +1,6 @@
 package io.splashdam.kafka;
 
+import java.util.Objects;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.runtime.RecordSource;
 import io.splashdam.runtime.SourceBatch;
@@ -132,7 +133,7 @@ class KafkaSource implements RecordSource {
         }
         try {
             long end = KafkaOffsets.of(kafkaPartition, consumer().endOffsets(Set.of(kafkaPartition), PROBE_TIMEOUT));
-            return consumer().position(kafkaPartition) >= end;
+            return consumer().position(kafkaPartition, PROBE_TIMEOUT) >= end;
         } catch (WakeupException | TimeoutException e) {
             // The end is unknown.
             return false;
@@ -172,8 +173,9 @@ class KafkaSource implements RecordSource {
                 // The partition has been revoked.
                 continue;
             }
-            FetchedRecords fetchedRecords = new FetchedRecords(
-                    partition, polled.records(partition), consumer().position(partition));
+            // After a change of the leader, position() would block until the new one has validated it.
+long endPosition = Objects.requireNonNull(polled.nextOffsets().get(partition)).offset();
+FetchedRecords fetchedRecords = new FetchedRecords(partition, polled.records(partition), endPosition);
             if (!isPaused(partition)) {
                 return fetchedRecords;
             }

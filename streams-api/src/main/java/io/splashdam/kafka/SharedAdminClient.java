@@ -1,5 +1,7 @@
 package io.splashdam.kafka;
 
+import java.util.concurrent.TimeUnit;
+import java.util.Collections;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.runtime.LogAccessFailure;
 import java.time.Duration;
@@ -8,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -35,7 +39,11 @@ final class SharedAdminClient {
     private static final long BACKOFF_NS = 20_000_000;
 
     private final ClientSettings settings;
-    private @Nullable Admin open;
+    
+/** The requests of other threads fail when their client is discarded, and have to be repeated. */
+private final Set<Admin> discarded = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+private @Nullable Admin open;
     private int users;
 
     SharedAdminClient(ClientSettings settings) {
@@ -64,20 +72,28 @@ final class SharedAdminClient {
     }
 
     /**
-     * Sends a request and waits for its result.
+     * Sends an idempotent request and waits for its result.
+     *
+     * <p>Kafka's client can keep a request for a broker that has left the cluster until the request expires. A request that
+     * takes too long is therefore repeated with a new client, which looks up leaders and coordinators again.
      *
      * @param what describes the request in error messages
      * @throws LogAccessFailure if the cluster rejects the request or does not respond in time
      */
     <T> T call(String what, Function<Admin, KafkaFuture<T>> call) {
-        try {
-            return call.apply(client()).get();
-        } catch (ExecutionException e) {
-            throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new LogAccessFailure("Interrupted while waiting for Kafka (" + what + ")", e);
-        }
+        long sinceMs = InstantSource.system().millis();
+for (long waitMs = settings.adminRequestTimeoutMs(); ; waitMs *= 2) {
+Admin client = client();
+long leftMs = sinceMs + settings.timeoutMs() - InstantSource.system().millis();
+try { return call.apply(client).get(Math.min(waitMs, leftMs), TimeUnit.MILLISECONDS); }
+catch (TimeoutException e) { discard(client); }
+catch (ExecutionException e) {
+if (!discarded.contains(client)) { throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause()); }
+} catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new LogAccessFailure("Interrupted while waiting for Kafka (" + what + ")", e); }
+backOff(sinceMs, what);
+} }
+
+private synchronized void discard(Admin client) { if (client.equals(open)) { open = null; discarded.add(client); client.close(Duration.ZERO); }
     }
 
     /** Like {@link #call}, but returns null if the cluster rejects the request with the expected error. */
@@ -127,7 +143,7 @@ final class SharedAdminClient {
 
     /** Pauses before the next attempt, or fails if the first one was more than {@code cluster.timeout.ms} ago. */
     void backOff(long sinceMs, String what) {
-        if (InstantSource.system().millis() - sinceMs > settings.timeoutMs()) {
+        if (InstantSource.system().millis() - sinceMs >= settings.timeoutMs()) {
             throw KafkaFailure.timeout(settings, what, null);
         }
         LockSupport.parkNanos(this, BACKOFF_NS);

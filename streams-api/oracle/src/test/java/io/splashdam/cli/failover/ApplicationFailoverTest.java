@@ -29,3 +29,4 @@ class ApplicationFailoverTest extends ClusterFixture {
         assertThat(rounds.waitFor()).isZero();
     }
 }
+

@@ -29,7 +29,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * update, and never exceed what was written.
  */
 final class CheckedSums extends PacedClient {
-    private static final int KEYS = 12;
+    private static final int KEYS = 12; private static final String CONNECT_TIMEOUT = "socket.connection.setup.timeout.ms";
 
     private final Path file;
     private final List<String> outputs;
@@ -47,7 +47,7 @@ final class CheckedSums extends PacedClient {
         this.outputs = List.of(outputs);
         this.random = new Random(seed);
         producer = new KafkaProducer<>(
-                cluster.clientConfig(Map.of("delivery.timeout.ms", Integer.MAX_VALUE)),
+                cluster.clientConfig(Map.of("delivery.timeout.ms", Integer.MAX_VALUE, CONNECT_TIMEOUT, 2_000)),
                 new StringSerializer(),
                 new StringSerializer());
         consumer = new KafkaConsumer<>(
@@ -57,7 +57,7 @@ final class CheckedSums extends PacedClient {
                         "auto.offset.reset",
                         "earliest",
                         "metadata.max.age.ms",
-                        1_000)),
+                        1_000, CONNECT_TIMEOUT, 2_000)),
                 new StringDeserializer(),
                 new LongDeserializer());
         consumer.assign(cluster.partitions().stream()
