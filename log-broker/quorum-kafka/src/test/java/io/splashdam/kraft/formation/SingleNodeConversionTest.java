@@ -2,6 +2,7 @@ package io.splashdam.kraft.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Random;
@@ -120,9 +122,11 @@ class SingleNodeConversionTest {
             single.client().createTopic("b", 6_000, Map.of());
         }
 
-        assertThat(cluster.start(1, Map.of()).partitions().all())
-                .hasSize(12_000)
-                .allMatch(each -> each.isLeader());
+        var partitions = cluster.start(1, Map.of()).partitions();
+
+        assertThat(partitions.all()).hasSize(12_000);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> partitions.all().stream().allMatch(each -> each.isLeader()));
     }
 
     @Test
