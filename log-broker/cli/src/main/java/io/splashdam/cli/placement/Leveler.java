@@ -102,12 +102,22 @@ final class Leveler {
     /** At equal cost it prefers the topic that is spread worst, because the partitions of a topic have similar traffic. */
     private @Nullable Step cheapest(int from, int to, List<Step> path) {
         List<Draft> used = path.stream().map(Step::draft).toList();
-        return loads.of(from).stream()
-                .filter(draft -> rule.cost(draft, from, to) != FORBIDDEN && !used.contains(draft))
-                .min(Comparator.<Draft>comparingInt(draft -> rule.cost(draft, from, to))
-                        .thenComparingDouble(draft -> (loads.countOfTopic(to, draft.topic()) + 0.5)
-                                / (loads.countOfTopic(from, draft.topic()) - 0.5)))
-                .map(draft -> new Step(draft, from, to))
-                .orElse(null);
+        Step best = null;
+        double bestRating = FORBIDDEN;
+        for (Draft draft : loads.of(from)) {
+            int cost = rule.cost(draft, from, to);
+            double rating = cost < bestRating ? cost + shareOfTarget(draft.topic(), from, to) : FORBIDDEN;
+            if (rating < bestRating && !used.contains(draft)) {
+                best = new Step(draft, from, to);
+                bestRating = rating;
+            }
+        }
+        return best;
+    }
+
+    /** Returns the target's share of what both brokers have of a topic, halfway through a move. It is below 1. */
+    private double shareOfTarget(String topic, int from, int to) {
+        int onTarget = loads.countOfTopic(to, topic);
+        return (onTarget + 0.5) / (onTarget + loads.countOfTopic(from, topic));
     }
 }

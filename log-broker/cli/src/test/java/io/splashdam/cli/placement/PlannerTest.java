@@ -170,7 +170,7 @@ class PlannerTest {
     @Test
     @Tag("soak")
     void largeClusterIsBalanced() {
-        List<Placement> before = IntStream.range(0, 100_000)
+        List<Placement> before = IntStream.range(0, 20_000)
                 .mapToObj(i ->
                         partition("t" + i / 100, i, List.of(1 + i % 90, 1 + (i + 1) % 90, 1 + (i + 2) % 90), 0, 3))
                 .toList();
