@@ -39,9 +39,9 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
     private static final long MAX_REQUEST_TIMEOUT_MS = 10_000;
 
     /** Applies to the first attempt and then doubles. With Kafka's 10 s, one silent broker would expire a transaction. */
-private static final long CONNECT_TIMEOUT_MS = 2_000;
+    private static final long CONNECT_TIMEOUT_MS = 2_000;
 
-private static final int LINGER_MS = 100;
+    private static final int LINGER_MS = 100;
 
     /**
      * The shortest timeout that brokers allow by default. The tasks of a failed member are not processed during this
@@ -98,9 +98,11 @@ private static final int LINGER_MS = 100;
         return all;
     }
 
-    long adminRequestTimeoutMs() { return NumericSetting.number("request.timeout.ms", admin().get("request.timeout.ms"), timeoutMs); }
+    long adminRequestTimeoutMs() {
+        return NumericSetting.number("request.timeout.ms", admin().get("request.timeout.ms"), timeoutMs);
+    }
 
-/** Returns the settings of a consumer that reads records to process. */
+    /** Returns the settings of a consumer that reads records to process. */
     Map<String, Object> mainConsumer(IsolationLevel isolation) {
         return consumer(isolation, "main.consumer.");
     }
@@ -212,7 +214,8 @@ private static final int LINGER_MS = 100;
      */
     private Map<String, Object> base(String... prefixes) {
         Map<String, Object> all = new HashMap<>();
-        all.put("request.timeout.ms", (int) Math.min(MAX_REQUEST_TIMEOUT_MS, timeoutMs - 500)); all.put("socket.connection.setup.timeout.ms", CONNECT_TIMEOUT_MS);
+        all.put("request.timeout.ms", (int) Math.min(MAX_REQUEST_TIMEOUT_MS, timeoutMs - 500));
+        all.put("socket.connection.setup.timeout.ms", CONNECT_TIMEOUT_MS);
         userSettings.forEach((key, value) -> {
             if (PREFIXES.stream().noneMatch(key::startsWith)) {
                 all.put(key, value);

@@ -1,6 +1,5 @@
 package io.splashdam.kafka;
 
-import java.util.Objects;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.runtime.RecordSource;
 import io.splashdam.runtime.SourceBatch;
@@ -14,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -174,8 +174,9 @@ class KafkaSource implements RecordSource {
                 continue;
             }
             // After a change of the leader, position() would block until the new one has validated it.
-long endPosition = Objects.requireNonNull(polled.nextOffsets().get(partition)).offset();
-FetchedRecords fetchedRecords = new FetchedRecords(partition, polled.records(partition), endPosition);
+            long endPosition =
+                    Objects.requireNonNull(polled.nextOffsets().get(partition)).offset();
+            FetchedRecords fetchedRecords = new FetchedRecords(partition, polled.records(partition), endPosition);
             if (!isPaused(partition)) {
                 return fetchedRecords;
             }

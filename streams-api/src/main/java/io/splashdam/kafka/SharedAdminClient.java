@@ -1,18 +1,18 @@
 package io.splashdam.kafka;
 
-import java.util.concurrent.TimeUnit;
-import java.util.Collections;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.runtime.LogAccessFailure;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,11 +39,11 @@ final class SharedAdminClient {
     private static final long BACKOFF_NS = 20_000_000;
 
     private final ClientSettings settings;
-    
-/** The requests of other threads fail when their client is discarded, and have to be repeated. */
-private final Set<Admin> discarded = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-private @Nullable Admin open;
+    /** The requests of other threads fail when their client is discarded, and have to be repeated. */
+    private final Set<Admin> discarded = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private @Nullable Admin open;
     private int users;
 
     SharedAdminClient(ClientSettings settings) {
@@ -82,18 +82,32 @@ private @Nullable Admin open;
      */
     <T> T call(String what, Function<Admin, KafkaFuture<T>> call) {
         long sinceMs = InstantSource.system().millis();
-for (long waitMs = settings.adminRequestTimeoutMs(); ; waitMs *= 2) {
-Admin client = client();
-long leftMs = sinceMs + settings.timeoutMs() - InstantSource.system().millis();
-try { return call.apply(client).get(Math.min(waitMs, leftMs), TimeUnit.MILLISECONDS); }
-catch (TimeoutException e) { discard(client); }
-catch (ExecutionException e) {
-if (!discarded.contains(client)) { throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause()); }
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new LogAccessFailure("Interrupted while waiting for Kafka (" + what + ")", e); }
-backOff(sinceMs, what);
-} }
+        for (long waitMs = settings.adminRequestTimeoutMs(); ; waitMs *= 2) {
+            Admin client = client();
+            long leftMs =
+                    sinceMs + settings.timeoutMs() - InstantSource.system().millis();
+            try {
+                return call.apply(client).get(Math.min(waitMs, leftMs), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                discard(client);
+            } catch (ExecutionException e) {
+                if (!discarded.contains(client)) {
+                    throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new LogAccessFailure("Interrupted while waiting for Kafka (" + what + ")", e);
+            }
+            backOff(sinceMs, what);
+        }
+    }
 
-private synchronized void discard(Admin client) { if (client.equals(open)) { open = null; discarded.add(client); client.close(Duration.ZERO); }
+    private synchronized void discard(Admin client) {
+        if (client.equals(open)) {
+            open = null;
+            discarded.add(client);
+            client.close(Duration.ZERO);
+        }
     }
 
     /** Like {@link #call}, but returns null if the cluster rejects the request with the expected error. */

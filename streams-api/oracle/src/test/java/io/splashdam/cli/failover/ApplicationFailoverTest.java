@@ -29,4 +29,3 @@ class ApplicationFailoverTest extends ClusterFixture {
         assertThat(rounds.waitFor()).isZero();
     }
 }
-

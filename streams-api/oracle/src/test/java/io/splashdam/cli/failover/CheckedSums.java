@@ -29,7 +29,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * update, and never exceed what was written.
  */
 final class CheckedSums extends PacedClient {
-    private static final int KEYS = 12; private static final String CONNECT_TIMEOUT = "socket.connection.setup.timeout.ms";
+    private static final int KEYS = 12;
+    private static final String CONNECT_TIMEOUT = "socket.connection.setup.timeout.ms";
 
     private final Path file;
     private final List<String> outputs;
@@ -57,7 +58,15 @@ final class CheckedSums extends PacedClient {
                         "auto.offset.reset",
                         "earliest",
                         "metadata.max.age.ms",
-                        1_000, CONNECT_TIMEOUT, 2_000)),
+                        1_000,
+                        CONNECT_TIMEOUT,
+                        2_000,
+                        // If each poll reconnects to a dead leader, the consumer does not ask another broker for
+                        // metadata.
+                        "reconnect.backoff.ms",
+                        500,
+                        "reconnect.backoff.max.ms",
+                        500)),
                 new StringDeserializer(),
                 new LongDeserializer());
         consumer.assign(cluster.partitions().stream()

@@ -32,8 +32,9 @@ final class KafkaStreamsSums implements StateRestoreListener {
         settings.put("state.dir", stateDirectory);
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("commit.interval.ms", 300);
-// With the defaults, a silent broker stalls Kafka Streams for a minute or more.
-settings.put("socket.connection.setup.timeout.ms", 2_000); settings.put("admin.default.api.timeout.ms", 5_000);
+        // With the defaults, a silent broker stalls Kafka Streams for a minute or more.
+        settings.put("socket.connection.setup.timeout.ms", 2_000);
+        settings.put("admin.default.api.timeout.ms", 5_000);
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);
         streams.setGlobalStateRestoreListener(new KafkaStreamsSums());
         streams.setUncaughtExceptionHandler(failure -> {
