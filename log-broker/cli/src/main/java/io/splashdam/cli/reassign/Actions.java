@@ -5,8 +5,8 @@ import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.Words;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**

@@ -3,9 +3,9 @@ package io.splashdam.cli.shell;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.Consumer;
 
 /** Repeats the requests of a command until they succeed, or until SIGINT or SIGTERM arrives. Used by the command's thread. */
 public final class Polling implements AutoCloseable {
