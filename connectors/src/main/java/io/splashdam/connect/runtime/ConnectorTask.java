@@ -58,6 +58,9 @@ abstract class ConnectorTask implements Runnable {
     private boolean isOpen;
     private @Nullable Election election;
 
+    /** A failure that only counts if the election confirms that no other node has taken over. */
+    private @Nullable IOException unconfirmedFailure;
+
     ConnectorTask(String name, ConnectSettings settings, InstantSource clock, RandomGenerator random) {
         this.name = name;
         this.settings = settings;
@@ -150,6 +153,10 @@ abstract class ConnectorTask implements Runnable {
         while (targetState != TargetState.STOP) {
             if (isRestartRequested) {
                 isRestartRequested = false;
+                unconfirmedFailure = null;
+                if (election == null) {
+                    election = joinElection();
+                }
                 releaseIfOpen();
                 backoff.onSuccess();
                 error = null;
@@ -166,16 +173,25 @@ abstract class ConnectorTask implements Runnable {
             }
         }
         releaseIfOpen();
+        leaveElection();
+        state = ConnectorState.STOPPED;
+    }
+
+    private void leaveElection() {
         if (election != null) {
             election.close();
+            election = null;
         }
-        state = ConnectorState.STOPPED;
     }
 
     private void runOnce() {
         try {
             if (!isElected()) {
                 park(ELECTION_CHECK_MS);
+                return;
+            }
+            if (unconfirmedFailure != null) {
+                fail(unconfirmedFailure);
                 return;
             }
             if (!isOpen) {
@@ -194,11 +210,22 @@ abstract class ConnectorTask implements Runnable {
             retry(e);
         } catch (IOException | RuntimeException | Error e) {
             // Errors are caught too: otherwise the thread would end without a report.
-            if (election != null && e instanceof LogAccessFailure access && LogAccessFailure.isTimeout(access)) {
-                retry(access);
-            } else {
-                fail(e);
-            }
+            onUnexpected(e);
+        }
+    }
+
+    private void onUnexpected(Throwable failure) {
+        if (election != null && failure instanceof LogAccessFailure access && LogAccessFailure.isTimeout(access)) {
+            retry(access);
+        } else if (election != null && failure instanceof IOException external) {
+            // A database refuses the writes of a node that has been replaced without noticing it.
+            election.verify();
+            releaseIfOpen();
+            unconfirmedFailure = external;
+            error = messageOf(external);
+            state = ConnectorState.RETRYING;
+        } else {
+            fail(failure);
         }
     }
 
@@ -209,6 +236,7 @@ abstract class ConnectorTask implements Runnable {
             releaseIfOpen();
             backoff.onSuccess();
             error = null;
+            unconfirmedFailure = null;
             state = ConnectorState.STANDBY;
         }
         return role == Election.Role.ACTIVE;
@@ -237,6 +265,8 @@ abstract class ConnectorTask implements Runnable {
 
     private void fail(Throwable failure) {
         releaseIfOpen();
+        // The cause may be local, so another node gets its turn.
+        leaveElection();
         error = messageOf(failure);
         state = ConnectorState.FAILED;
         if (failure instanceof IOException || failure instanceof BadRecordException) {

@@ -22,9 +22,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +101,69 @@ class ConnectRunnerTest {
             assertThat(lines(output)).isEqualTo(expected);
         }
         logClient.close();
+    }
+
+    @Test
+    void anotherNodeTakesOverFromAFailedConnector() throws IOException {
+        String address = splashdam.listen(0);
+        Map<String, Integer> clients = Map.of("heartbeat.interval.ms", 100);
+        LogClient firstLog = KafkaCluster.inNode(1, address, clients);
+        LogClient secondLog = KafkaCluster.inNode(2, address, clients);
+        append("line\n");
+        try (ConnectRunner first = new ConnectRunner("copy", firstLog);
+                ConnectRunner second = new ConnectRunner("copy", secondLog)) {
+            SourceConnector broken = committed -> {
+                throw new IOException("the disk has failed");
+            };
+            first.source("in", "lines", broken, settings());
+            awaitState(first, "in", ConnectorState.FAILED);
+
+            second.source("in", "lines", FileTail.of(input), settings());
+            awaitState(second, "in", ConnectorState.RUNNING);
+
+            first.restart("in");
+            awaitState(first, "in", ConnectorState.STANDBY);
+        } finally {
+            firstLog.close();
+            secondLog.close();
+        }
+    }
+
+    @Test
+    void aConnectorThatFailsBecauseItWasReplacedBecomesAStandby() throws IOException {
+        String address = splashdam.listen(0);
+        Map<String, Integer> clients = Map.of("heartbeat.interval.ms", 100);
+        // The first node sends few heartbeats, so the second one is elected before it notices its removal.
+        LogClient firstLog = KafkaCluster.inNode(
+                1, address, Map.of("heartbeat.interval.ms", 200_000, "session.timeout.ms", 250_000));
+        LogClient secondLog = KafkaCluster.inNode(2, address, clients);
+        append("line\n");
+        var opened = new CompletableFuture<Void>();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address));
+                ConnectRunner second = new ConnectRunner("copy", secondLog);
+                ConnectRunner first = new ConnectRunner("copy", firstLog)) {
+            var replaced = new CompletableFuture<Void>();
+            SourceConnector fenced = committed -> {
+                opened.complete(null);
+                replaced.join();
+                throw new IOException("another instance has taken over");
+            };
+            first.source("in", "lines", fenced, settings());
+            assertThat(opened).succeedsWithin(SOON);
+            assertThat(admin.removeMembersFromConsumerGroup(
+                                    "copy-source-in-election", new RemoveMembersFromConsumerGroupOptions())
+                            .all())
+                    .succeedsWithin(SOON);
+            second.source("in", "lines", FileTail.of(input), settings());
+            awaitState(second, "in", ConnectorState.RUNNING);
+
+            replaced.complete(null);
+
+            awaitState(first, "in", ConnectorState.STANDBY);
+        } finally {
+            firstLog.close();
+            secondLog.close();
+        }
     }
 
     private static List<String> lines(Path directory) throws IOException {
