@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -73,9 +74,14 @@ final class ClusterAppends {
 
     void awaitCompletion() {
         try {
-            if (freeBytes.tryAcquire(maxBytes, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                freeBytes.release(maxBytes);
-            }
+            int before;
+            do {
+                before = freeBytes.availablePermits();
+                if (freeBytes.tryAcquire(maxBytes, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                    freeBytes.release(maxBytes);
+                    return;
+                }
+            } while (freeBytes.availablePermits() > before);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -88,6 +94,7 @@ final class ClusterAppends {
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
         private @Nullable CompletableFuture<Long> producerId;
         private int sequence;
+        private final AtomicInteger timeoutCount = new AtomicInteger();
 
         PartitionProducer(UUID topicId, TopicPartition partition) {
             this.topicId = topicId;
@@ -95,17 +102,35 @@ final class ClusterAppends {
         }
 
         synchronized CompletableFuture<Long> enqueue(List<ByteBuffer> batches, Runnable onCompletion) {
-            CompletableFuture<Long> result = last.thenCompose(previous -> send(batches.get(0)));
+            int knownTimeouts = timeoutCount.get();
+            CompletableFuture<Long> result = last.thenCompose(
+                    previous -> timeoutCount.get() == knownTimeouts ? send(batches.get(0)) : dropped());
             for (ByteBuffer batch : batches.subList(1, batches.size())) {
                 result = result.thenCompose(first -> send(batch).thenApply(offset -> first));
             }
-            result = result.whenComplete((offset, failure) -> onCompletion.run());
+            result = result.whenComplete((offset, failure) -> {
+                if (failure != null
+                        && ClusterClient.causeOf(failure) instanceof LocalException refused
+                        && refused.error() == ErrorCode.REQUEST_TIMED_OUT) {
+                    timeoutCount.compareAndSet(knownTimeouts, knownTimeouts + 1);
+                }
+                onCompletion.run();
+            });
             last = result.exceptionally(failure -> {
                 // The leader may or may not have the batch, so its next sequence number is unknown.
                 producerId = null;
                 return -1L;
             });
             return result.copy();
+        }
+
+        /** Each append behind one that has timed out would wait as long again, or leave a gap in the order of the records. */
+        private CompletableFuture<Long> dropped() {
+            return CompletableFuture.failedFuture(
+                    new LocalException(
+                            ErrorCode.REQUEST_TIMED_OUT,
+                            "Nothing was appended to " + partition
+                                    + ", because an earlier append has timed out. Check the brokers with 'splashdam cluster'."));
         }
 
         private CompletableFuture<Long> send(ByteBuffer batch) {

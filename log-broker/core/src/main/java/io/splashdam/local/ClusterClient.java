@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,12 +32,23 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
 
     private static final long FOUNDERS_TIMEOUT_MS = 10_000;
 
-    private static final Executor BACKOFF = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
+    /**
+     * Completes the futures. The threads that receive responses also replicate, and a callback that asks for an offset on one
+     * of them would wait for itself. Idle threads end by themselves.
+     */
+    private static final Executor CALLBACKS = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "splashdam-client");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private static final Executor BACKOFF = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, CALLBACKS);
 
     private final BrokerRequests requests;
     private final Supplier<ClusterImage> image;
     private final InstantSource clock;
     private final ClusterAppends appends;
+    private final Map<String, CompletableFuture<Void>> lastCommits = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
     /**
@@ -52,7 +65,15 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
         this.requests = requests;
         this.image = image;
         this.clock = clock;
-        this.appends = new ClusterAppends(producerIds, this::produce, maxBytes);
+        this.appends = new ClusterAppends(() -> producerId(producerIds), this::produce, maxBytes);
+    }
+
+    private CompletableFuture<Long> producerId(Supplier<CompletableFuture<Long>> ids) {
+        return repeat(
+                "a producer id",
+                () -> ids.get()
+                        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                                new IOException(causeOf(failure).getMessage(), failure))));
     }
 
     String bootstrapServers() {
@@ -112,14 +133,24 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
 
     @Override
     public CompletableFuture<Map<TopicPartition, Long>> committed(String group) {
-        return atCoordinator(group, coordinator -> requests.fetchOffsets(coordinator, group));
+        return atCoordinator(group, deadlineMs(), coordinator -> requests.fetchOffsets(coordinator, group));
     }
 
     @Override
     public CompletableFuture<Void> commit(String group, Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, Long> copy = Map.copyOf(offsets);
         copy.keySet().forEach(this::topicOf);
-        return atCoordinator(group, coordinator -> requests.commitOffsets(coordinator, group, copy));
+        long deadlineMs = deadlineMs();
+        // A commit waits for the previous one, whose retry would otherwise overwrite it.
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        return Objects.requireNonNullElse(lastCommits.put(group, ended), CompletableFuture.<Void>completedFuture(null))
+                .thenCompose(previous -> atCoordinator(
+                        group, deadlineMs, coordinator -> requests.commitOffsets(coordinator, group, copy)))
+                .whenComplete((done, failure) -> {
+                    lastCommits.remove(group, ended);
+                    ended.complete(null);
+                })
+                .copy();
     }
 
     /** Returns the topic of a partition, or throws a {@link LocalException} if either does not exist. */
@@ -142,16 +173,26 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
         });
     }
 
-    private <T> CompletableFuture<T> atCoordinator(String group, Function<Integer, CompletableFuture<T>> request) {
+    private <T> CompletableFuture<T> atCoordinator(
+            String group, long deadlineMs, Function<Integer, CompletableFuture<T>> request) {
         return repeat(
                 "the coordinator of group '" + group + "'",
+                deadlineMs,
                 () -> requests.findCoordinator(image.get().nodeId(), group).thenCompose(request));
     }
 
+    private long deadlineMs() {
+        return clock.millis() + TIMEOUT_MS;
+    }
+
     private <T> CompletableFuture<T> repeat(String target, Supplier<CompletableFuture<T>> request) {
+        return repeat(target, deadlineMs(), request);
+    }
+
+    private <T> CompletableFuture<T> repeat(String target, long deadlineMs, Supplier<CompletableFuture<T>> request) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        attempt(target, request, clock.millis() + TIMEOUT_MS, result);
-        return result;
+        attempt(target, request, deadlineMs, result);
+        return result.whenCompleteAsync((response, failure) -> {}, CALLBACKS);
     }
 
     private <T> void attempt(
@@ -212,7 +253,7 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
         }
     }
 
-    /** Waits a limited time for the appends in progress. Requests that fail afterwards are not repeated. */
+    /** Waits for the incomplete appends while they make progress. Requests that fail afterwards are not repeated. */
     @Override
     public void close() {
         appends.awaitCompletion();

@@ -71,7 +71,21 @@ class EmbeddedNodeTest {
             int partition =
                     client.cluster().topic("numbers").assignment().get(0).leader() == 2 ? 0 : 1;
             Map<TopicPartition, Long> offsets = Map.of(new TopicPartition("numbers", partition), 7L);
-            second.client().groupOffsets().commit("group", offsets).join();
+            // The commits are repeated until the coordinator has been elected, and the last one must win.
+            CompletableFuture.allOf(LongStream.rangeClosed(0, 50)
+                            .mapToObj(i -> second.client()
+                                    .groupOffsets()
+                                    .commit("group", Map.of(new TopicPartition("numbers", partition), 57 - i)))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+            assertThat(client.groupOffsets().committed("group").join()).isEqualTo(offsets);
+            assertThat(client.groupOffsets()
+                            .commit("group", offsets)
+                            .thenApply(done -> client.groupOffsets()
+                                    .commit("group", offsets)
+                                    .join()))
+                    .as("a callback can wait for a response on the same connection")
+                    .succeedsWithin(Duration.ofSeconds(30));
 
             CompletableFuture<Void> failover = CompletableFuture.runAsync(second::close);
             long count = 0;
