@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
@@ -37,6 +38,30 @@ final class Execution {
         this.polling = polling;
         this.terminal = terminal;
         throttle = new Throttle(cluster);
+    }
+
+    /** New replicas count towards the number that must be in sync, which is otherwise limited to the replication factor. */
+    void warnOfRejectedWrites(List<Move> moves) {
+        List<Move> copying =
+                moves.stream().filter(move -> !move.adding().isEmpty()).toList();
+        var configs = polling.get(() -> cluster.configs(
+                copying.stream().map(move -> move.id().topic()).distinct().toList()));
+        List<TopicPartition> blocked = copying.stream()
+                .filter(move -> {
+                    Config config = configs.get(move.id().topic());
+                    return config != null
+                            && move.from().size()
+                                    < Integer.parseInt(
+                                            config.get("min.insync.replicas").value());
+                })
+                .map(Move::id)
+                .toList();
+        if (!blocked.isEmpty()) {
+            terminal.err()
+                    .println(
+                            "warning: writes to " + Words.examples(blocked)
+                                    + " will stop until the copies are in sync, because min.insync.replicas exceeds the current replicas; lower it for that time");
+        }
     }
 
     void throttle(List<Move> moves, long bytesPerSecond) {

@@ -105,6 +105,17 @@ class ReassignTest extends ClusterFixture {
     }
 
     @Test
+    void aMoveThatStopsWritesIsAnnounced() throws Exception {
+        cluster.add(1, Product.SPLASHDAM, Roles.BOTH)
+                .add(1, Product.SPLASHDAM, Roles.BROKER)
+                .start();
+        cluster.create(new NewTopic("strict", 1, (short) 1).configs(Map.of("min.insync.replicas", "2")));
+        cluster.create(new NewTopic("lenient", 1, (short) 1).configs(Map.of("min.insync.replicas", "1")));
+
+        assertThat(run("reassign --replication-factor 2 --dry-run").err()).contains("writes to strict-0 will stop");
+    }
+
+    @Test
     void leadersAreElectedOnRequest() throws Exception {
         cluster.add(1, Product.SPLASHDAM, Roles.BOTH)
                 .add(2, Product.SPLASHDAM, Roles.BROKER)
