@@ -5,8 +5,8 @@ import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.Words;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -53,6 +53,7 @@ record Actions(
     private void plan(List<Move> moves) {
         List<Move> fresh = moves.stream().filter(snapshot::isNew).toList();
         fresh.forEach(this::check);
+        execution.warnOfRejectedWrites(fresh);
         if (!fresh.isEmpty()) {
             terminal.err()
                     .printf(
