@@ -39,7 +39,7 @@ final class KafkaKeys {
             "security.inter.broker.protocol");
 
     private static final String REMOVE = "is not supported yet; remove it";
-    
+
     private static final String QUOTAS = "was removed in Kafka 3; use splashdam quotas";
     private static final String ADDRESS = "was removed in Kafka 3; set the address in ";
     private static final String NO_PLUG_INS = "plug-ins are not supported; ";

@@ -1,12 +1,12 @@
 package io.splashdam.kraft;
 
-import io.splashdam.login.ClientSecurity;
 import static io.splashdam.kraft.RackCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.kraft.rpc.BlockingConnection;
+import io.splashdam.login.ClientSecurity;
 import io.splashdam.shaded.kafka.common.message.FetchRequestData;
 import io.splashdam.shaded.kafka.common.message.FetchResponseData;
 import io.splashdam.shaded.kafka.common.message.ListOffsetsRequestData;
@@ -227,7 +227,8 @@ class FollowerReadsTest {
 
     private static ApiMessage ask(int id, ApiMessage request, int version) throws IOException {
         try (var connection = new BlockingConnection(
-                cluster.nodes.broker(id).config().network().listeners().get(0).bind(), ClientSecurity.PLAINTEXT)) { return connection.send(request, version);
+                cluster.nodes.broker(id).config().network().listeners().get(0).bind(), ClientSecurity.PLAINTEXT)) {
+            return connection.send(request, version);
         }
     }
 }

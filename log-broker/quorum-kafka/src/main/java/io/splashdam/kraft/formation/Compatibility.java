@@ -1,7 +1,7 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.AuthorizerConfig;
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
 import io.splashdam.failure.FailureText;

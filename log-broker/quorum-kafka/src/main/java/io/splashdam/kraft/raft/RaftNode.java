@@ -123,7 +123,8 @@ public final class RaftNode {
                 identity.nodeId()));
     }
 
-    private KafkaRaftClient<ApiMessageAndVersion> createClient(ClusterConfig config, ClientSecurity security, RaftLog log) {
+    private KafkaRaftClient<ApiMessageAndVersion> createClient(
+            ClusterConfig config, ClientSecurity security, RaftLog log) {
         var quorum = new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, config.raftSettings(), false)) {
             @Override
             public boolean autoJoin() {
