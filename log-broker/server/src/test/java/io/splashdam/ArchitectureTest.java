@@ -44,6 +44,8 @@ class ArchitectureTest {
             .definedBy("io.splashdam.sasl..")
             .layer("tls")
             .definedBy("io.splashdam.tls..")
+            .layer("outgoing")
+            .definedBy("io.splashdam.outgoing..")
             .layer("wire")
             .definedBy("io.splashdam.wire..")
             .layer("net")
@@ -64,6 +66,8 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("login")
             .whereLayer("tls")
             .mayOnlyBeAccessedByLayers("login", "peer")
+            .whereLayer("outgoing")
+            .mayOnlyBeAccessedByLayers("forward", "peer")
             .whereLayer("wire")
             .mayOnlyBeAccessedByLayers("api", "login")
             .whereLayer("net")
@@ -112,7 +116,8 @@ class ArchitectureTest {
                     "io.splashdam.api..",
                     "io.splashdam.forward..",
                     "io.splashdam.peer..",
-                    "io.splashdam.login..")
+                    "io.splashdam.login..",
+                    "io.splashdam.outgoing..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(KAFKA);

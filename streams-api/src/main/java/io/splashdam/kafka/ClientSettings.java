@@ -38,6 +38,9 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
     /** A client notices a silent broker only by this timeout. Kafka's 30 s would stall tasks long after the failover. */
     private static final long MAX_REQUEST_TIMEOUT_MS = 10_000;
 
+    /** Applies to the first attempt and then doubles. With Kafka's 10 s, one silent broker would expire a transaction. */
+    private static final long CONNECT_TIMEOUT_MS = 2_000;
+
     private static final int LINGER_MS = 100;
 
     /**
@@ -93,6 +96,10 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
         Map<String, Object> all = base("admin.");
         all.putIfAbsent(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) timeoutMs);
         return all;
+    }
+
+    long adminRequestTimeoutMs() {
+        return NumericSetting.number("request.timeout.ms", admin().get("request.timeout.ms"), timeoutMs);
     }
 
     /** Returns the settings of a consumer that reads records to process. */
@@ -208,6 +215,7 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
     private Map<String, Object> base(String... prefixes) {
         Map<String, Object> all = new HashMap<>();
         all.put("request.timeout.ms", (int) Math.min(MAX_REQUEST_TIMEOUT_MS, timeoutMs - 500));
+        all.put("socket.connection.setup.timeout.ms", CONNECT_TIMEOUT_MS);
         userSettings.forEach((key, value) -> {
             if (PREFIXES.stream().noneMatch(key::startsWith)) {
                 all.put(key, value);

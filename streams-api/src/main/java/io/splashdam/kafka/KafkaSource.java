@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -132,7 +133,7 @@ class KafkaSource implements RecordSource {
         }
         try {
             long end = KafkaOffsets.of(kafkaPartition, consumer().endOffsets(Set.of(kafkaPartition), PROBE_TIMEOUT));
-            return consumer().position(kafkaPartition) >= end;
+            return consumer().position(kafkaPartition, PROBE_TIMEOUT) >= end;
         } catch (WakeupException | TimeoutException e) {
             // The end is unknown.
             return false;
@@ -172,8 +173,10 @@ class KafkaSource implements RecordSource {
                 // The partition has been revoked.
                 continue;
             }
-            FetchedRecords fetchedRecords = new FetchedRecords(
-                    partition, polled.records(partition), consumer().position(partition));
+            // After a change of the leader, position() would block until the new one has validated it.
+            long endPosition =
+                    Objects.requireNonNull(polled.nextOffsets().get(partition)).offset();
+            FetchedRecords fetchedRecords = new FetchedRecords(partition, polled.records(partition), endPosition);
             if (!isPaused(partition)) {
                 return fetchedRecords;
             }

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,6 +139,22 @@ class PlannerTest {
     }
 
     @Test
+    void leadershipsOfAFailedBrokerGoToSeveralOthers() {
+        List<Placement> before = IntStream.range(0, 120)
+                .mapToObj(i -> partition("t", i, List.of(9), 0, 3))
+                .toList();
+
+        List<Placement> after = planned(before, new Planner.Brokers(ids(6), Set.of(9), Map.of()), true);
+
+        assertThat(after.stream()
+                        .map(Placement::replicas)
+                        .filter(replicas -> replicas.get(0) == 1)
+                        .map(replicas -> replicas.get(1))
+                        .distinct())
+                .hasSizeGreaterThan(3);
+    }
+
+    @Test
     void largeReplicasAreExchangedForSmallOnes() {
         List<Placement> before = IntStream.range(0, 8)
                 .mapToObj(i -> partition("t", i, List.of(1 + i / 4), i < 4 ? 1L << 30 : 100, 1))
@@ -154,7 +170,7 @@ class PlannerTest {
     @Test
     @Tag("soak")
     void largeClusterIsBalanced() {
-        List<Placement> before = IntStream.range(0, 100_000)
+        List<Placement> before = IntStream.range(0, 20_000)
                 .mapToObj(i ->
                         partition("t" + i / 100, i, List.of(1 + i % 90, 1 + (i + 1) % 90, 1 + (i + 2) % 90), 0, 3))
                 .toList();

@@ -30,6 +30,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 final class CheckedSums extends PacedClient {
     private static final int KEYS = 12;
+    private static final String CONNECT_TIMEOUT = "socket.connection.setup.timeout.ms";
 
     private final Path file;
     private final List<String> outputs;
@@ -47,7 +48,7 @@ final class CheckedSums extends PacedClient {
         this.outputs = List.of(outputs);
         this.random = new Random(seed);
         producer = new KafkaProducer<>(
-                cluster.clientConfig(Map.of("delivery.timeout.ms", Integer.MAX_VALUE)),
+                cluster.clientConfig(Map.of("delivery.timeout.ms", Integer.MAX_VALUE, CONNECT_TIMEOUT, 2_000)),
                 new StringSerializer(),
                 new StringSerializer());
         consumer = new KafkaConsumer<>(
@@ -57,7 +58,15 @@ final class CheckedSums extends PacedClient {
                         "auto.offset.reset",
                         "earliest",
                         "metadata.max.age.ms",
-                        1_000)),
+                        1_000,
+                        CONNECT_TIMEOUT,
+                        2_000,
+                        // If each poll reconnects to a dead leader, the consumer does not ask another broker for
+                        // metadata.
+                        "reconnect.backoff.ms",
+                        500,
+                        "reconnect.backoff.max.ms",
+                        500)),
                 new StringDeserializer(),
                 new LongDeserializer());
         consumer.assign(cluster.partitions().stream()
