@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.SourceConnector;
@@ -107,8 +108,8 @@ class ConnectRunnerTest {
     void anotherNodeTakesOverFromAFailedConnector() throws IOException {
         String address = splashdam.listen(0);
         Map<String, Integer> clients = Map.of("heartbeat.interval.ms", 100);
-        LogClient firstLog = KafkaCluster.inNode(1, address, clients);
-        LogClient secondLog = KafkaCluster.inNode(2, address, clients);
+        LogClient firstLog = KafkaCluster.inNode(1, group -> HttpUsers.EVERYONE, address, clients);
+        LogClient secondLog = KafkaCluster.inNode(2, group -> HttpUsers.EVERYONE, address, clients);
         append("line\n");
         try (ConnectRunner first = new ConnectRunner("copy", firstLog);
                 ConnectRunner second = new ConnectRunner("copy", secondLog)) {
@@ -135,8 +136,11 @@ class ConnectRunnerTest {
         Map<String, Integer> clients = Map.of("heartbeat.interval.ms", 100);
         // The first node sends few heartbeats, so the second one is elected before it notices its removal.
         LogClient firstLog = KafkaCluster.inNode(
-                1, address, Map.of("heartbeat.interval.ms", 200_000, "session.timeout.ms", 250_000));
-        LogClient secondLog = KafkaCluster.inNode(2, address, clients);
+                1,
+                group -> HttpUsers.EVERYONE,
+                address,
+                Map.of("heartbeat.interval.ms", 200_000, "session.timeout.ms", 250_000));
+        LogClient secondLog = KafkaCluster.inNode(2, group -> HttpUsers.EVERYONE, address, clients);
         append("line\n");
         var opened = new CompletableFuture<Void>();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", address));
