@@ -50,14 +50,15 @@ public final class TopicReader {
         BatchView view = new BatchView();
         RecordCursor cursor = RecordCursor.skippingDamage();
         for (int partition = 0; partition < splashdam.client().partitionCount(topic); partition++) {
-            try (LocalReader reader = splashdam.client().reader(topic, partition, 0)) {
+            long start = splashdam.client().beginningOffset(topic, partition);
+            try (LocalReader reader = splashdam.client().reader(topic, partition, start)) {
                 while (!reader.isAtEnd()) {
                     ByteBuffer batches = reader.poll(READ_BYTES, 0);
                     for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
                         view.wrap(batches, at);
                         if (!view.isControl()) {
                             cursor.open(view);
-                            each(cursor, keySerde, valueSerde, action);
+                            each(cursor, start, keySerde, valueSerde, action);
                             SkippedRecords.report(topic, partition, view, cursor);
                         }
                     }
@@ -67,10 +68,16 @@ public final class TopicReader {
     }
 
     private static <K, V> void each(
-            RecordCursor cursor, Serde<K> keySerde, Serde<V> valueSerde, BiConsumer<@Nullable K, @Nullable V> action) {
+            RecordCursor cursor,
+            long start,
+            Serde<K> keySerde,
+            Serde<V> valueSerde,
+            BiConsumer<@Nullable K, @Nullable V> action) {
         RecordView record = cursor.record();
         while (cursor.next()) {
-            action.accept(object(record.keyCopy(), keySerde), object(record.valueCopy(), valueSerde));
+            if (record.offset() >= start) {
+                action.accept(object(record.keyCopy(), keySerde), object(record.valueCopy(), valueSerde));
+            }
         }
     }
 
