@@ -92,7 +92,7 @@ final class Replicas implements MetadataListener {
     static Map<TopicIdPartition, LogConfig> expectedLogs(ClusterImage image, BrokerConfig config) {
         Map<TopicIdPartition, LogConfig> expected = new HashMap<>();
         for (TopicImage topic : image.topics()) {
-            LogConfig logConfig = TopicConfig.of(config, topic.configs()).toLogConfig();
+            LogConfig logConfig = TopicConfig.ofExisting(config, topic).toLogConfig();
             assigned(topic, image).forEach(id -> expected.put(id, logConfig));
         }
         return expected;
@@ -173,7 +173,7 @@ final class Replicas implements MetadataListener {
         if (missing.isEmpty()) {
             return;
         }
-        LogConfig logConfig = TopicConfig.of(config.current(), topic.configs()).toLogConfig();
+        LogConfig logConfig = TopicConfig.ofExisting(config.current(), topic).toLogConfig();
         List<Partition> added = new ArrayList<>(missing.size());
         try {
             for (TopicIdPartition id : missing) {
@@ -265,7 +265,7 @@ final class Replicas implements MetadataListener {
 
     /** Called on the append thread, which owns the logs. */
     private void configure(TopicImage topic) {
-        TopicConfig topicConfig = TopicConfig.of(config.current(), topic.configs());
+        TopicConfig topicConfig = TopicConfig.ofExisting(config.current(), topic);
         for (Partition partition : partitions.of(topic.id())) {
             partition.log().reconfigure(topicConfig.toLogConfig());
         }

@@ -1,5 +1,7 @@
 package io.splashdam.config;
 
+import io.splashdam.cluster.ClusterImage;
+import io.splashdam.cluster.TopicImage;
 import io.splashdam.config.TopicSettings.TopicSetting;
 import io.splashdam.log.CompactionConfig;
 import io.splashdam.log.Durability;
@@ -57,6 +59,19 @@ public final class TopicConfig {
         Map<String, String> canonical = new HashMap<>();
         new TreeMap<>(overrides).forEach((key, value) -> canonical.put(key, canonical(key, value)));
         return new TopicConfig(resolve(broker, canonical), broker, canonical);
+    }
+
+    /**
+     * Returns the configuration of an existing topic. {@code __transaction_state} does not inherit {@code durability=os}. A
+     * coordinator that has lost records issues producer epochs again, and any topic would take the new batches for retries.
+     */
+    public static TopicConfig ofExisting(BrokerConfig broker, TopicImage topic) {
+        Map<String, String> overrides = new HashMap<>(topic.configs());
+        if (topic.name().equals(ClusterImage.TRANSACTIONS_TOPIC)
+                && "os".equals(broker.settings().text(TopicSettings.DURABILITY))) {
+            overrides.putIfAbsent(TopicSettings.DURABILITY.name(), "fsync");
+        }
+        return of(broker, overrides);
     }
 
     /** Returns {@code min.insync.replicas} of a topic with valid settings. This is much faster than {@link #of}. */

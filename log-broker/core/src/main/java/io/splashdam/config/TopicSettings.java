@@ -40,7 +40,7 @@ final class TopicSettings {
                     "durability",
                     "fsync",
                     List.of("fsync", "os"),
-                    "fsync: records are acknowledged and visible to consumers once they have been forced to disk. os: once they have been passed to the operating system, as in Kafka."),
+                    "fsync: records are acknowledged and visible to consumers once they have been forced to disk. os: once they have been passed to the operating system, as in Kafka. The transaction log does not inherit os from the broker."),
             "durability");
 
     static final Setting CLEANUP_POLICY = add(

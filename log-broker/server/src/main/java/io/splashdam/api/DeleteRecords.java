@@ -169,7 +169,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         if (topic.isInternal()) {
             return ErrorCode.INVALID_TOPIC_EXCEPTION;
         }
-        TopicConfig config = TopicConfig.of(context.config(), topic.configs());
+        TopicConfig config = TopicConfig.ofExisting(context.config(), topic);
         return config.isCompacted() && !config.isDeleted() ? ErrorCode.POLICY_VIOLATION : ErrorCode.NONE;
     }
 

@@ -74,7 +74,7 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
         String name = resource.resourceName();
         TopicImage topic = context.topic(name);
         if (topic != null) {
-            return described(TopicConfig.of(context.config(), topic.configs()).describe(), resource, request);
+            return described(TopicConfig.ofExisting(context.config(), topic).describe(), resource, request);
         }
         String badName = TopicNames.check(name);
         return badName != null

@@ -55,7 +55,7 @@ final class TopicRules {
         if (byTopic.size() >= MAX_CACHED_TOPICS) {
             byTopic.clear();
         }
-        Rules rules = rules(topic, broker, TopicConfig.of(broker, topic.configs()));
+        Rules rules = rules(topic, broker, TopicConfig.ofExisting(broker, topic));
         byTopic.put(topic.id(), rules);
         return rules;
     }
