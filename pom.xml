@@ -119,6 +119,7 @@
     <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
     <!-- JVMs that run test classes of a module at the same time. -->
     <test.forks>1</test.forks>
+    <waiting.test.forks>2</waiting.test.forks>
     <maven.test.skip>false</maven.test.skip>
     <gpg.skip>true</gpg.skip>
     <excluded.groups>soak</excluded.groups>
@@ -431,7 +432,7 @@
     </profile>
     <profile>
       <id>soak</id>
-      <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/></properties>
+      <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
     </profile>
   </profiles>
 </project>

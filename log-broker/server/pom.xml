@@ -9,6 +9,10 @@
   <artifactId>splashdam-server</artifactId>
   <name>Splashdam :: log-broker :: server</name>
   <description>A listener for Apache Kafka clients, for a broker in the same process.</description>
+  <properties>
+    <!-- Most of these tests wait for clients and processes. -->
+    <test.forks>${waiting.test.forks}</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kafka-codec</artifactId></dependency>
