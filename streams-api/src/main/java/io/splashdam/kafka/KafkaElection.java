@@ -13,6 +13,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,21 @@ final class KafkaElection implements Election {
     }
 
     private void run() {
+        while (!isClosing && failure == null) {
+            try {
+                takePart();
+            } catch (FencedInstanceIdException e) {
+                // Node ids are unique, so the member id came from a coordinator that was replaced before it could store
+                // it.
+                log.warn("The election of {} has fenced node {}; joining again", work, nodeId);
+                role = Role.UNDECIDED;
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+    }
+
+    private void takePart() {
         Map<String, Object> config = settings.member(
                 IsolationLevel.READ_UNCOMMITTED,
                 work + "-election",
@@ -67,8 +83,6 @@ final class KafkaElection implements Election {
             }
             consumer.close(CloseOptions.timeout(LEAVE_TIMEOUT)
                     .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
-        } catch (RuntimeException e) {
-            failure = e;
         }
     }
 

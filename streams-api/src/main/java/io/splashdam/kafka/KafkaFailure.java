@@ -30,6 +30,9 @@ final class KafkaFailure {
         if (cause instanceof TimeoutException) {
             return timeout(settings, what, cause);
         }
+        if (cause instanceof FencedInstanceIdException) {
+            return fencedMember(cause);
+        }
         return new LogAccessFailure(
                 "Kafka at " + settings.bootstrap() + ": " + what + " failed: " + text(cause), cause);
     }
@@ -86,14 +89,17 @@ final class KafkaFailure {
                         failure);
             }
             if (cause instanceof FencedInstanceIdException) {
-                return new LogAccessFailure(
-                        "Another instance has joined the group as " + transactionalId
-                                + ". This id is stored in the state directory: use a different state.dir for each"
-                                + " instance",
-                        failure);
+                return fencedMember(failure);
             }
         }
         return ofWrite(settings, transactionalId, failure);
+    }
+
+    private static LogAccessFailure fencedMember(Throwable cause) {
+        return LogAccessFailure.fencedMember(
+                "Another instance has joined the group with the same group.instance.id. This id is stored in the state"
+                        + " directory: use a different state.dir for each instance",
+                cause);
     }
 
     private static String text(Throwable cause) {

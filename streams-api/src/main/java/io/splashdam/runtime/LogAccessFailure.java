@@ -6,25 +6,40 @@ import org.jspecify.annotations.Nullable;
 public final class LogAccessFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean isTimeout;
+    private enum Kind {
+        TIMEOUT,
+        FENCED_MEMBER,
+        OTHER
+    }
+
+    private final Kind kind;
 
     /** Creates an exception with a message for the user. */
     public LogAccessFailure(String message, @Nullable Throwable cause) {
-        this(message, cause, false);
+        this(message, cause, Kind.OTHER);
     }
 
-    private LogAccessFailure(String message, @Nullable Throwable cause, boolean isTimeout) {
+    private LogAccessFailure(String message, @Nullable Throwable cause, Kind kind) {
         super(message, cause);
-        this.isTimeout = isTimeout;
+        this.kind = kind;
     }
 
     /** Creates the exception for a log that has not responded in time. */
     public static LogAccessFailure timeout(String message, @Nullable Throwable cause) {
-        return new LogAccessFailure(message, cause, true);
+        return new LogAccessFailure(message, cause, Kind.TIMEOUT);
     }
 
     /** Returns true if a failure only means that the log has not responded in time. */
     public static boolean isTimeout(Throwable failure) {
-        return failure instanceof LogAccessFailure access && access.isTimeout;
+        return failure instanceof LogAccessFailure access && access.kind == Kind.TIMEOUT;
+    }
+
+    /** Creates the exception for a member whose group knows its instance under another member id (KIP-345). */
+    public static LogAccessFailure fencedMember(String message, Throwable cause) {
+        return new LogAccessFailure(message, cause, Kind.FENCED_MEMBER);
+    }
+
+    static boolean isFencedMember(Throwable failure) {
+        return failure instanceof LogAccessFailure access && access.kind == Kind.FENCED_MEMBER;
     }
 }

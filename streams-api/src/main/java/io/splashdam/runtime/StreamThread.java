@@ -32,6 +32,12 @@ public final class StreamThread {
     /** The maximum number of consecutive failures before the application stops. */
     private static final int MAX_FAILURES_IN_A_ROW = 5;
 
+    /**
+     * A member is fenced once if it got its id from a coordinator that was replaced before it could store it. If it is
+     * fenced again within this time, another instance uses the same id.
+     */
+    private static final long FENCED_AGAIN_MS = 30_000;
+
     private static final long IDLE_NS = IDLE_POLL_MS * 1_000_000;
     private static final long REPLACE_DELAY_NS = 100_000_000;
 
@@ -51,6 +57,7 @@ public final class StreamThread {
     private volatile boolean isRunningAllTasks;
     private boolean isWaitingForAsyncCalls;
     private int failuresInARow;
+    private long fencingIsFatalUntilMs = Long.MIN_VALUE;
     private long loggedDroppedCount;
     private long nextDroppedLogMs;
     private volatile @Nullable CompletableFuture<@Nullable Void> writeRequest;
@@ -170,6 +177,11 @@ public final class StreamThread {
         } catch (RuntimeException e) {
             if (tasks.waitsForCluster() && !isClosing && LogAccessFailure.isTimeout(e)) {
                 log.warn("{}: waiting for the cluster: {}", thread.getName(), e.getMessage());
+                return false;
+            }
+            if (LogAccessFailure.isFencedMember(e) && clock.millis() >= fencingIsFatalUntilMs) {
+                fencingIsFatalUntilMs = clock.millis() + FENCED_AGAIN_MS;
+                log.warn("{}: the group has fenced this member; joining again", thread.getName());
                 return false;
             }
             // Damaged stores are restored when their task is opened again.
