@@ -1,7 +1,7 @@
 package io.splashdam.connect;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.operator.Header;
+import io.splashdam.engine.operator.Header;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.splashdam.connect;
 
-import io.splashdam.operator.Header;
+import io.splashdam.engine.operator.Header;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,18 +3,18 @@ package io.splashdam.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ class BackupOfRunningApplicationTest {
     }
 
     private StreamsApp start(Splashdam splashdam, String state) {
-        StreamsConfig config = StreamsConfig.of("balances").withStateDir(directory.resolve(state));
+        AppConfig config = AppConfig.of("balances").withStateDir(directory.resolve(state));
         StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam));
         app.start();
         return app;

@@ -1,17 +1,17 @@
 package io.splashdam.distribution;
 
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
 
 /** A user's application, which the installed {@code splashdam run} starts. */
 public final class LineLengths implements Application {
     @Override
-    public Topology topology(StreamsConfig config) {
+    public Topology topology(AppConfig config) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String()))
                 .mapValues(String::length)

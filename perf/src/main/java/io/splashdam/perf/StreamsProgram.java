@@ -1,10 +1,10 @@
 package io.splashdam.perf;
 
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.perf.workload.Workload;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class StreamsProgram {
         }
     }
 
-    private static StreamsConfig config(String[] args) {
+    private static AppConfig config(String[] args) {
         Map<String, String> settings = new HashMap<>();
         settings.put("application.id", args[5]);
         settings.put("processing.guarantee", args[2].equals("eos") ? "exactly_once" : "at_least_once");
@@ -79,6 +79,6 @@ public final class StreamsProgram {
                 settings.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
             }
         }
-        return StreamsConfig.parse(settings);
+        return AppConfig.parse(settings);
     }
 }

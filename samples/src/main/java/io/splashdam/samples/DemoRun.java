@@ -7,10 +7,10 @@ import io.splashdam.embedded.Embedded;
 import io.splashdam.local.LocalClient;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.samples.wordcount.WordCount;
-import io.splashdam.stores.ReadOnlyKeyValueStore;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -46,7 +46,7 @@ final class DemoRun {
         client.createTopicIfAbsent(WordCount.COUNTS, PARTITIONS, Map.of());
         app = new StreamsApp(
                 WordCount.topology(),
-                StreamsConfig.of(APPLICATION).withStateDir(stateDirectory),
+                AppConfig.of(APPLICATION).withStateDir(stateDirectory),
                 Embedded.on(splashdam));
     }
 

@@ -1,15 +1,15 @@
 package org.example;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public class WordCount {
         splashdam.client().createTopicIfAbsent("lines", 2, Map.of());
         splashdam.client().createTopicIfAbsent("counts", 2, Map.of());
 
-        var config = StreamsConfig.of("word-count").withStateDir(Path.of("data", "streams"));
+        var config = AppConfig.of("word-count").withStateDir(Path.of("data", "streams"));
         var app = new StreamsApp(topology(), config, Embedded.on(splashdam));
         // On SIGTERM or Ctrl-C, the topology commits and stops before the broker does.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.splashdam.junit.SplashdamExtension;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.testing.TopologyTestDriver;
+import io.splashdam.streams.TopologyTestDriver;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;

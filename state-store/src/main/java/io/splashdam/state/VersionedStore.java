@@ -1,6 +1,5 @@
 package io.splashdam.state;
 
-import io.splashdam.state.serde.ByteSink;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

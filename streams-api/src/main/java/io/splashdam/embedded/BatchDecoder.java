@@ -1,14 +1,14 @@
 package io.splashdam.embedded;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.operator.Column;
-import io.splashdam.operator.Header;
-import io.splashdam.operator.RecordBatch;
+import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;
 import io.splashdam.record.RecordHeader;
 import io.splashdam.record.RecordView;
-import io.splashdam.runtime.SourceBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.splashdam.embedded;
 
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.task.Outputs;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.TopicBatches;
-import io.splashdam.operator.Header;
-import io.splashdam.runtime.StartFailure;
-import io.splashdam.task.Outputs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

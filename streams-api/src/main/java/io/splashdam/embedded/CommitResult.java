@@ -1,8 +1,8 @@
 package io.splashdam.embedded;
 
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.engine.runtime.LogAccessFailure;
 import io.splashdam.local.LocalException;
-import io.splashdam.runtime.LogAccessFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 

@@ -1,8 +1,8 @@
 package io.splashdam.embedded;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.local.LocalClient;
-import io.splashdam.runtime.OutputTransaction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

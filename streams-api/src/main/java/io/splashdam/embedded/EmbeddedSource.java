@@ -2,11 +2,11 @@ package io.splashdam.embedded;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.RecordSource;
+import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalException;
 import io.splashdam.local.LocalReader;
-import io.splashdam.runtime.RecordSource;
-import io.splashdam.runtime.SourceBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

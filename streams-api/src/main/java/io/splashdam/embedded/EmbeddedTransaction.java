@@ -1,11 +1,11 @@
 package io.splashdam.embedded;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalGroupMember;
 import io.splashdam.local.LocalTransactionalProducer;
 import io.splashdam.local.TopicBatches;
-import io.splashdam.runtime.OutputTransaction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.splashdam.embedded;
 
-import io.splashdam.operator.Header;
+import io.splashdam.engine.operator.Header;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.RecordHeader;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 package io.splashdam.embedded;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
-import io.splashdam.state.serde.ByteSink;
+import io.splashdam.state.ByteSink;
 import io.splashdam.state.serde.Serde;
-import io.splashdam.task.PartitionHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.splashdam.picture;
 
-import io.splashdam.topology.ProcessorNode;
-import io.splashdam.topology.SinkNode;
-import io.splashdam.topology.SourceNode;
-import io.splashdam.topology.SubTopology;
-import io.splashdam.topology.Topology;
-import io.splashdam.topology.TopologyNode;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.SinkNode;
+import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -48,7 +48,7 @@ final class Diagram {
     /** The additional box of a topic that would create a cycle if it were a single box. */
     private final Map<String, Integer> separateSources = new HashMap<>();
 
-    private final Topology topology;
+    private final ProcessorTopology topology;
 
     enum Kind {
         TOPIC,
@@ -68,11 +68,11 @@ final class Diagram {
 
     record Line(int from, int to) {}
 
-    private Diagram(Topology topology) {
+    private Diagram(ProcessorTopology topology) {
         this.topology = topology;
     }
 
-    static Diagram of(Topology topology) {
+    static Diagram of(ProcessorTopology topology) {
         Diagram diagram = new Diagram(topology);
         List<SubTopology> parts = new ArrayList<>(topology.subTopologies());
         parts.addAll(topology.globals());

@@ -1,6 +1,6 @@
 package io.splashdam.picture;
 
-import io.splashdam.topology.Topology;
+import io.splashdam.engine.topology.ProcessorTopology;
 
 /**
  * Renders a diagram of a topology. Topics are pills and operators are boxes, which also list their stores. Operators of
@@ -18,7 +18,7 @@ public final class TopologyPicture {
     }
 
     /** Returns a diagram of a topology. */
-    public static TopologyPicture of(Topology topology) {
+    public static TopologyPicture of(ProcessorTopology topology) {
         return new TopologyPicture(Diagram.of(topology));
     }
 

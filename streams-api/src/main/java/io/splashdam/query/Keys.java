@@ -1,6 +1,6 @@
 package io.splashdam.query;
 
-import io.splashdam.state.serde.ByteSink;
+import io.splashdam.state.ByteSink;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
 import java.nio.charset.StandardCharsets;

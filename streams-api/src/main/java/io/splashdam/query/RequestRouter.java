@@ -1,12 +1,12 @@
 package io.splashdam.query;
 
+import io.splashdam.engine.app.AskedStore;
+import io.splashdam.engine.app.StoreOwner;
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.picture.TopologyPicture;
 import io.splashdam.state.StorePage;
-import io.splashdam.streams.AskedStore;
 import io.splashdam.streams.State;
-import io.splashdam.streams.StoreOwner;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.task.PartitionHash;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.splashdam.query;
 
+import io.splashdam.engine.app.AskedStore;
 import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.serde.Serde;
-import io.splashdam.streams.AskedStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.splashdam.access.HttpGuard;
 import io.splashdam.access.HttpUsers;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.splashdam.run;
 
-import io.splashdam.runtime.LogClient;
-import io.splashdam.topology.ConnectorRef;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.topology.ConnectorRef;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;

@@ -1,8 +1,8 @@
 package io.splashdam.run;
 
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -88,7 +88,7 @@ final class ApplicationClass {
                     type.getName() + ": topology() returns a topology of Kafka Streams; change the imports as described"
                             + " in docs/from-kafka-streams.md");
         }
-        if (!Modifier.isStatic(method.getModifiers()) || !Topology.class.isAssignableFrom(method.getReturnType())) {
+        if (!Modifier.isStatic(method.getModifiers()) || !ProcessorTopology.class.isAssignableFrom(method.getReturnType())) {
             throw notAnApplication(type);
         }
         // Neither the class nor the method has to be public.
@@ -98,9 +98,9 @@ final class ApplicationClass {
 
     // The method has no parameter for the settings.
     @SuppressWarnings("unused")
-    private static Topology topology(Class<?> type, Method method, StreamsConfig config) {
+    private static ProcessorTopology topology(Class<?> type, Method method, AppConfig config) {
         try {
-            return (Topology) method.invoke(null);
+            return (ProcessorTopology) method.invoke(null);
         } catch (InvocationTargetException e) {
             throw threw(type, e);
         } catch (IllegalAccessException e) {
@@ -112,7 +112,7 @@ final class ApplicationClass {
         return new RunFailure(
                 RunFailure.FAILED,
                 type.getName()
-                        + " is not an application: expected `public static Topology topology()` or a class that implements "
+                        + " is not an application: expected `public static ProcessorTopology topology()` or a class that implements "
                         + Application.class.getName());
     }
 

@@ -2,19 +2,19 @@ package io.splashdam.run;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogAccessFailure;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.topology.ConnectorRef;
+import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.picture.TopologyPicture;
 import io.splashdam.query.StateServer;
-import io.splashdam.runtime.LogAccessFailure;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.ConnectorRef;
-import io.splashdam.topology.Topology;
-import io.splashdam.topology.TopologyException;
+import io.splashdam.streams.errors.TopologyException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -88,8 +88,8 @@ public final class Main {
         Thread stop = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
-            StreamsConfig parsed = StreamsConfig.parse(options.settings());
-            StreamsConfig config = application == null ? parsed : application.configure(parsed);
+            AppConfig parsed = AppConfig.parse(options.settings());
+            AppConfig config = application == null ? parsed : application.configure(parsed);
             String format = options.print();
             if (format != null && application != null) {
                 print(application.topology(config), format);
@@ -115,7 +115,7 @@ public final class Main {
         }
     }
 
-    private void print(Topology topology, String format) {
+    private void print(ProcessorTopology topology, String format) {
         out.print(
                 switch (format) {
                     case "svg" -> TopologyPicture.of(topology).toSvg();
@@ -129,7 +129,7 @@ public final class Main {
         return String.valueOf(options.bootstrap());
     }
 
-    private int embedded(@Nullable Application application, StreamsConfig config, Path data, RunOptions options) {
+    private int embedded(@Nullable Application application, AppConfig config, Path data, RunOptions options) {
         try (Splashdam splashdam = Splashdam.open(data)) {
             Integer port = options.listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
@@ -141,13 +141,13 @@ public final class Main {
 
     private int run(
             @Nullable Application application,
-            StreamsConfig config,
+            AppConfig config,
             LogClient logClient,
             String where,
             RunOptions options) {
         long beginNs = System.nanoTime();
         String id = config.applicationId();
-        @Nullable Topology topology = application == null ? null : application.topology(config);
+        @Nullable ProcessorTopology topology = application == null ? null : application.topology(config);
         List<ConnectorRef> connectorRefs = topology == null ? List.of() : topology.connectors();
         ActiveConnectors activeConnectors = ActiveConnectors.start(
                 id, logClient, connectorRefs, options.connectors(), options.isEnding(), this::end);
@@ -176,8 +176,8 @@ public final class Main {
     }
 
     private void run(
-            Topology topology,
-            StreamsConfig config,
+            ProcessorTopology topology,
+            AppConfig config,
             LogClient logClient,
             String where,
             @Nullable String http,

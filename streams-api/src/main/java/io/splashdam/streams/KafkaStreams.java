@@ -1,17 +1,20 @@
 package io.splashdam.streams;
 
-import io.splashdam.dsl.StreamPartitioner;
-import io.splashdam.errors.InvalidStateStoreException;
-import io.splashdam.errors.StreamsNotStartedException;
-import io.splashdam.errors.StreamsRebalancingException;
-import io.splashdam.errors.StreamsUncaughtExceptionHandler;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.app.Instances;
+import io.splashdam.engine.app.StoreQueries;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.task.PartitionHash;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.serde.Serializer;
-import io.splashdam.stores.ReadOnlyKeyValueStore;
-import io.splashdam.task.PartitionHash;
-import io.splashdam.task.TaskId;
-import io.splashdam.topology.SubTopology;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.errors.InvalidStateStoreException;
+import io.splashdam.streams.errors.StreamsNotStartedException;
+import io.splashdam.streams.errors.StreamsRebalancingException;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
+import io.splashdam.streams.processor.StateRestoreListener;
+import io.splashdam.streams.processor.StreamPartitioner;
+import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -73,18 +76,18 @@ public final class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * @param properties {@code bootstrap.servers}, settings of the application ({@link StreamsConfig}), and of Kafka's clients
+     * @param properties {@code bootstrap.servers}, settings of the application ({@link AppConfig}), and of Kafka's clients
      * @throws IllegalArgumentException for a setting that is missing, wrong or unknown
      */
-    public KafkaStreams(Topology topology, Properties properties) {
-        this(topology, StreamsConfig.parse(properties));
+    public KafkaStreams(ProcessorTopology topology, Properties properties) {
+        this(topology, AppConfig.parse(properties));
     }
 
     /** The same with settings that have been read already. */
-    public KafkaStreams(Topology topology, StreamsConfig config) {
+    public KafkaStreams(ProcessorTopology topology, AppConfig config) {
         Map<String, Object> clients = new HashMap<>(config.given());
         clients.keySet().removeIf(key -> !KafkaCluster.isSetting(key));
-        Object bootstrap = clients.remove(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
+        Object bootstrap = clients.remove(AppConfig.BOOTSTRAP_SERVERS_CONFIG);
         if (bootstrap == null) {
             throw new IllegalArgumentException("bootstrap.servers is missing: expected host:port of a broker");
         }

@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.stores.HostInfo;
+import io.splashdam.streams.state.HostInfo;
 import java.util.Set;
 
 /**

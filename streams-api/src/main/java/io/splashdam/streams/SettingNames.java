@@ -1,7 +1,7 @@
 package io.splashdam.streams;
 
 /** Declares the same constants as Kafka Streams' {@code StreamsConfig}. Some of the settings have no effect here. */
-interface SettingNames {
+public interface SettingNames {
     String ACCEPTABLE_RECOVERY_LAG_CONFIG = "acceptable.recovery.lag";
     String ALLOW_OS_GROUP_WRITE_ACCESS_CONFIG = "allow.os.group.write.access";
     String APPLICATION_ID_CONFIG = "application.id";

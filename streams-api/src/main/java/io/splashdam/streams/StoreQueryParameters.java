@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.stores.QueryableStoreType;
+import io.splashdam.streams.state.QueryableStoreType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,22 +1,28 @@
 package io.splashdam.streams;
 
 import io.splashdam.access.HttpUsers;
-import io.splashdam.errors.StreamsUncaughtExceptionHandler;
-import io.splashdam.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
-import io.splashdam.runtime.EndOffsetCheck;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.StartFailure;
-import io.splashdam.runtime.StateDirectory;
-import io.splashdam.runtime.StreamThread;
+import io.splashdam.engine.app.AppThreads;
+import io.splashdam.engine.app.AskedStore;
+import io.splashdam.engine.app.QueryableStore;
+import io.splashdam.engine.app.StoreOwner;
+import io.splashdam.engine.app.WindowedQueries;
+import io.splashdam.engine.runtime.EndOffsetCheck;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.runtime.StateDirectory;
+import io.splashdam.engine.runtime.StreamThread;
+import io.splashdam.engine.task.TaskBuilder;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StateException;
 import io.splashdam.state.serde.Serde;
-import io.splashdam.stores.ReadOnlyKeyValueStore;
-import io.splashdam.stores.ReadOnlySessionStore;
-import io.splashdam.stores.ReadOnlyWindowStore;
-import io.splashdam.task.TaskBuilder;
-import io.splashdam.topology.StoreSerdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import io.splashdam.streams.processor.StateRestoreListener;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import io.splashdam.streams.state.ReadOnlySessionStore;
+import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * A topology that runs.
  *
  * <pre>{@code
- * try (StreamsApp app = new StreamsApp(topology, StreamsConfig.of("word-count"), Embedded.on(splashdam))) {
+ * try (StreamsApp app = new StreamsApp(topology, AppConfig.of("word-count"), Embedded.on(splashdam))) {
  *     app.start();
  *     app.awaitEnd();
  * }
@@ -50,8 +56,8 @@ public final class StreamsApp implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final long CAUGHT_UP_CHECK_MS = 20;
 
-    private final Topology topology;
-    private final StreamsConfig config;
+    private final ProcessorTopology topology;
+    private final AppConfig config;
     private final LogClient logClient;
     private State state = State.CREATED;
     private StateListener listener = (to, from) -> {};
@@ -71,7 +77,7 @@ public final class StreamsApp implements AutoCloseable {
         void onChange(State newState, State oldState);
     }
 
-    public StreamsApp(Topology topology, StreamsConfig config, LogClient logClient) {
+    public StreamsApp(ProcessorTopology topology, AppConfig config, LogClient logClient) {
         this.topology = topology.snapshot();
         this.config = config;
         this.logClient = logClient;
@@ -146,7 +152,7 @@ public final class StreamsApp implements AutoCloseable {
      * Starts it; returns when its threads run, while stores may still be restored.
      *
      * @throws StartFailure when a topic is missing or another instance runs
-     * @throws io.splashdam.topology.TopologyException when a serde is missing
+     * @throws io.splashdam.streams.errors.TopologyException when a serde is missing
      */
     public synchronized void start() {
         expectCreated();
@@ -332,7 +338,7 @@ public final class StreamsApp implements AutoCloseable {
      * tests.
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        Topology resolved;
+        ProcessorTopology resolved;
         synchronized (this) {
             resolved = started().topology();
         }
@@ -363,7 +369,7 @@ public final class StreamsApp implements AutoCloseable {
         return running.endInput(this::awaitCaughtUp, timeout);
     }
 
-    private Set<String> topicsBetween(Topology resolved) {
+    private Set<String> topicsBetween(ProcessorTopology resolved) {
         Exchange chosen = config.exchange();
         if ((chosen == null ? logClient.defaultExchange() : chosen) == Exchange.LOCAL) {
             return Set.of();
@@ -489,7 +495,7 @@ public final class StreamsApp implements AutoCloseable {
                 chosen.windowSizeMs());
     }
 
-    public Topology topology() {
+    public ProcessorTopology topology() {
         return topology;
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.stores.HostInfo;
+import io.splashdam.streams.state.HostInfo;
 import java.util.Set;
 
 /**

@@ -1,7 +1,7 @@
 package io.splashdam.streams;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.task.TaskId;
+import io.splashdam.streams.processor.TaskId;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,16 +1,16 @@
 package io.splashdam.chain;
 
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
-import io.splashdam.runtime.LogClient;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.streams.StateRestoreListener;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.processor.StateRestoreListener;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -76,7 +76,7 @@ record Chain(boolean isCaching) {
     }
 
     private StreamsApp app(String id, Topology topology, Path stateDir, LogClient logClient) {
-        StreamsConfig config = StreamsConfig.of(id)
+        AppConfig config = AppConfig.of(id)
                 .withStateDir(stateDir)
                 .withDefaultSerdes(Serdes.String(), Serdes.Long())
                 .withCommitIntervalMs(50)

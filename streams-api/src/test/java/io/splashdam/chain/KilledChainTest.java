@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.foreign.KafkaProcess;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.stores.KeyValue;
-import io.splashdam.stores.KeyValueIterator;
-import io.splashdam.streams.StateRestoreListener;
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.processor.StateRestoreListener;
+import io.splashdam.streams.state.KeyValueIterator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,13 +3,13 @@ package io.splashdam.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.operator.RecordBatch;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.BatchDamage;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.Compression;
 import io.splashdam.record.RecordHeader;
-import io.splashdam.runtime.SourceBatch;
 import io.splashdam.state.serde.Serdes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.local.LocalClient;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.runtime.SourceBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.EndOffsetCheck;
-import io.splashdam.runtime.LogClient;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.EndOffsetCheck;
+import io.splashdam.engine.runtime.LogClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

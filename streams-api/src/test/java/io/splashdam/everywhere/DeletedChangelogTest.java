@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.runtime.LogClient;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

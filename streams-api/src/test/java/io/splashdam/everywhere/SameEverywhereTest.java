@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.foreign.KafkaProcess;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.LogClient;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +117,7 @@ class SameEverywhereTest {
             String name, int records, LogClient logClient, String bootstrap, long maxCacheBytes, Exchange exchange)
             throws Exception {
         List.of("left", "right", "out").forEach(topic -> logClient.createTopicIfAbsent(topic, PARTITIONS, Map.of()));
-        StreamsConfig config = StreamsConfig.of(name)
+        AppConfig config = AppConfig.of(name)
                 .withStateDir(temp.resolve("state-" + ++runs))
                 .withCommitIntervalMs(20)
                 .withMaxCacheBytes(maxCacheBytes)

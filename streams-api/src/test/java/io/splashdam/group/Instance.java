@@ -1,9 +1,9 @@
 package io.splashdam.group;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.streams.StateRestoreListener;
+import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -1,18 +1,18 @@
 package io.splashdam.group;
 
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.LogClient;
+import io.splashdam.engine.dsl.KStream;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.time.TimeWindows;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +61,7 @@ final class Shared {
     }
 
     static StreamsApp app(Path stateDir, LogClient logClient, int threads, int standbys) {
-        StreamsConfig config = StreamsConfig.of(APPLICATION)
+        AppConfig config = AppConfig.of(APPLICATION)
                 .withStateDir(stateDir)
                 .withDefaultSerdes(Serdes.String(), Serdes.Long())
                 .withExchange(Exchange.TOPIC)

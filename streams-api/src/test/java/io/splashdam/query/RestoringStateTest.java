@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
-import io.splashdam.streams.StateRestoreListener;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.processor.StateRestoreListener;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,7 +46,7 @@ class RestoringStateTest {
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
-            StreamsConfig config = StreamsConfig.of("restoring").withStateDir(temp.resolve("state"));
+            AppConfig config = AppConfig.of("restoring").withStateDir(temp.resolve("state"));
             try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
                     StateServer server = StateServer.start(app, "0")) {
                 app.setGlobalStateRestoreListener(new StateRestoreListener() {

@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.LogClient;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.tls.CertificateAuthority;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -143,7 +143,7 @@ class SecuredHttpTest {
         splashdam.client().append("words", 0, batch.build());
         var builder = new StreamsBuilder();
         builder.stream("words").groupBy((key, word) -> word).count(Materialized.as("counts"));
-        var config = StreamsConfig.of(id)
+        var config = AppConfig.of(id)
                 .withStateDir(state)
                 .withExchange(exchange)
                 .withDefaultSerdes(Serdes.String(), Serdes.String());
@@ -175,7 +175,7 @@ class SecuredHttpTest {
     private static StreamsApp app(LogClient log) {
         var builder = new StreamsBuilder();
         builder.stream("in").to("out");
-        return new StreamsApp(builder.build(), StreamsConfig.of("app"), log);
+        return new StreamsApp(builder.build(), AppConfig.of("app"), log);
     }
 
     private static SSLContext trusting(CertificateAuthority authority) throws Exception {

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.task.PartitionHash;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -77,8 +77,8 @@ class SharedStateTest {
     private StreamsApp app(String name, String bootstrap) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
-        StreamsConfig config =
-                StreamsConfig.of("shared").withStateDir(temp.resolve(name)).withCommitIntervalMs(20);
+        AppConfig config =
+                AppConfig.of("shared").withStateDir(temp.resolve(name)).withCommitIntervalMs(20);
         return new StreamsApp(builder.build(), config, KafkaCluster.at(bootstrap, Map.of()));
     }
 

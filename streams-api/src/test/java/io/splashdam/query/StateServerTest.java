@@ -6,19 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KGroupedStream;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.dsl.KGroupedStream;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.time.SessionWindows;
-import io.splashdam.time.TimeWindows;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -70,7 +70,7 @@ class StateServerTest {
                 .count(Materialized.as("by-number"));
         app = new StreamsApp(
                 builder.build(),
-                StreamsConfig.of("sensors").withStateDir(temp.resolve("state")),
+                AppConfig.of("sensors").withStateDir(temp.resolve("state")),
                 Embedded.on(splashdam));
         server = StateServer.start(app, "127.0.0.1:0");
         assertThat(get("/stores/counts", 503).path("error").asText()).contains("only while it is running");

@@ -3,18 +3,16 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.async.Async;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.dsl.KStream;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueStore;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.state.KeyValueStore;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -67,8 +65,8 @@ class AsyncAppTest {
         return answer;
     }
 
-    private StreamsConfig config() {
-        return StreamsConfig.of("ask").withStateDir(temp.resolve("state")).withCommitIntervalMs(50);
+    private AppConfig config() {
+        return AppConfig.of("ask").withStateDir(temp.resolve("state")).withCommitIntervalMs(50);
     }
 
     private static Splashdam withTopics(Splashdam splashdam, int partitions) {
@@ -310,8 +308,8 @@ class AsyncAppTest {
             Path temp = Path.of(args[0]);
             Random random = new Random(Long.parseLong(args[1]));
             Splashdam splashdam = withTopics(Splashdam.open(temp.resolve("data")), 2);
-            StreamsConfig config =
-                    StreamsConfig.of("ask").withStateDir(temp.resolve("state")).withCommitIntervalMs(20);
+            AppConfig config =
+                    AppConfig.of("ask").withStateDir(temp.resolve("state")).withCommitIntervalMs(20);
             StreamsApp app = new StreamsApp(asking(), config, Embedded.on(splashdam));
             app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
             app.start();

@@ -3,19 +3,18 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KGroupedStream;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.dsl.KGroupedStream;
 import io.splashdam.state.serde.Bytes;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueStore;
-import io.splashdam.stores.Stores;
-import io.splashdam.time.EmitStrategy;
-import io.splashdam.time.SessionWindows;
-import io.splashdam.time.TimeWindows;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -89,7 +88,7 @@ class ChangedStoreTest {
         Objects.requireNonNull(KINDS.get(kind))
                 .accept(builder.stream(applicationId + "-in", Consumed.with(Serdes.String(), Serdes.String()))
                         .groupByKey(Grouped.with(Serdes.String(), Serdes.String())));
-        StreamsConfig config = StreamsConfig.of(applicationId).withStateDir(temp.resolve("state"));
+        AppConfig config = AppConfig.of(applicationId).withStateDir(temp.resolve("state"));
         try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam))) {
             if (isStateDeleted) {
                 app.cleanUp();

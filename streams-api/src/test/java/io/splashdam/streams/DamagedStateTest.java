@@ -3,15 +3,14 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.state.serde.Bytes;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueStore;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.state.KeyValueStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class DamagedStateTest {
                 .count(Materialized.<String, Long, KeyValueStore<Bytes, byte[]>>as("counts"))
                 .toStream()
                 .to("out", Produced.with(Serdes.String(), Serdes.Long()));
-        StreamsConfig config = StreamsConfig.of("words").withStateDir(temp.resolve("state"));
+        AppConfig config = AppConfig.of("words").withStateDir(temp.resolve("state"));
         StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
         app.start();
         return app;

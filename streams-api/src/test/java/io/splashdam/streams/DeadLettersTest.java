@@ -4,20 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.errors.DeadLetter;
-import io.splashdam.errors.ExceptionHandlers;
-import io.splashdam.errors.LogAndContinueExceptionHandler;
-import io.splashdam.errors.LogAndContinueProcessingExceptionHandler;
-import io.splashdam.errors.LogAndContinueProductionExceptionHandler;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.errors.DeadLetter;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
+import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
+import io.splashdam.streams.errors.LogAndContinueProductionExceptionHandler;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -54,7 +52,7 @@ class DeadLettersTest {
                 .aggregate(
                         () -> 0L,
                         (word, value, count) -> checked(word, "#").isEmpty() ? count : count + 1,
-                        Materialized.<String, Long, io.splashdam.stores.KeyValueStore<String, Long>>as("counts")
+                        Materialized.<String, Long, io.splashdam.streams.state.KeyValueStore<String, Long>>as("counts")
                                 .withKeySerde(STRING)
                                 .withValueSerde(Serdes.Long()))
                 .toStream()
@@ -69,8 +67,8 @@ class DeadLettersTest {
         return text;
     }
 
-    static StreamsConfig config(Path temp) {
-        return StreamsConfig.of("letters")
+    static AppConfig config(Path temp) {
+        return AppConfig.of("letters")
                 .withStateDir(temp.resolve("state"))
                 .withCommitIntervalMs(20)
                 .withStateFlushIntervalMs(300)
@@ -130,7 +128,7 @@ class DeadLettersTest {
             await().atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(lines.records("small")).isEqualTo(2));
             assertThat(lines.headers("dead").get("abcdef"))
-                    .containsEntry(DeadLetter.EXCEPTION, "io.splashdam.task.RecordTooLarge")
+                    .containsEntry(DeadLetter.EXCEPTION, "io.splashdam.engine.task.RecordTooLarge")
                     .containsEntry(DeadLetter.OFFSET, "1");
         }
     }

@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.delay.Attempts;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Held;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.Retry;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.processor.ContextualProcessor;
-import io.splashdam.processor.Record;
+import io.splashdam.engine.delay.Attempts;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.processor.api.ContextualProcessor;
+import io.splashdam.streams.processor.api.Record;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -69,8 +67,8 @@ class DelayAppTest {
         return builder.build();
     }
 
-    private static StreamsConfig config(Path temp) {
-        return StreamsConfig.of("delay").withStateDir(temp.resolve("state")).withCommitIntervalMs(20);
+    private static AppConfig config(Path temp) {
+        return AppConfig.of("delay").withStateDir(temp.resolve("state")).withCommitIntervalMs(20);
     }
 
     private static Splashdam open(Path temp) {

@@ -3,32 +3,29 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KGroupedStream;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.KTable;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamJoined;
-import io.splashdam.dsl.StreamsBuilder;
-import io.splashdam.dsl.Suppressed;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.ProcessingGuarantee;
+import io.splashdam.engine.dsl.KGroupedStream;
+import io.splashdam.engine.dsl.KStream;
+import io.splashdam.engine.dsl.KTable;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValue;
-import io.splashdam.time.EmitStrategy;
-import io.splashdam.time.JoinWindows;
-import io.splashdam.time.SessionWindows;
-import io.splashdam.time.SlidingWindows;
-import io.splashdam.time.TimeWindows;
-import io.splashdam.time.Watermarks;
-import io.splashdam.time.Windowed;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.SlidingWindows;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.kstream.Windowed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +99,7 @@ class EndOfInputTest {
             throws InterruptedException {
         Lines lines = new Lines(splashdam.client());
         int before = lines.values("out").size();
-        StreamsConfig config = StreamsConfig.of("ending")
+        AppConfig config = AppConfig.of("ending")
                 .withStateDir(temp.resolve("state"))
                 .withGuarantee(ProcessingGuarantee.EXACTLY_ONCE)
                 .withExchange(exchange);

@@ -5,20 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.LogAccessFailure;
-import io.splashdam.runtime.ProcessingGuarantee;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogAccessFailure;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValue;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +46,7 @@ class ExchangeTest {
     }
 
     private StreamsApp app(Topology topology, Exchange exchange, String stateDir) {
-        StreamsConfig config = StreamsConfig.of("word-count")
+        AppConfig config = AppConfig.of("word-count")
                 .withStateDir(temp.resolve(stateDir))
                 .withCommitIntervalMs(20)
                 .withExchange(exchange)
@@ -87,7 +84,7 @@ class ExchangeTest {
     @ParameterizedTest
     @EnumSource
     void besideMembersOfItsGroupAnInstanceInTheBrokersProcessStops(ProcessingGuarantee guarantee) throws Exception {
-        StreamsConfig config = StreamsConfig.of("word-count")
+        AppConfig config = AppConfig.of("word-count")
                 .withStateDir(temp.resolve("far"))
                 .withCommitIntervalMs(20)
                 .withExchange(Exchange.TOPIC);

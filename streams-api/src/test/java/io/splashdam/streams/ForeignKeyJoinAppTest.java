@@ -4,23 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.KTable;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
-import io.splashdam.dsl.TableJoined;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.dsl.KTable;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalReader;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;
-import io.splashdam.runtime.Exchange;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueIterator;
-import io.splashdam.task.PartitionHash;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TableJoined;
+import io.splashdam.streams.state.KeyValueIterator;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -123,7 +121,7 @@ class ForeignKeyJoinAppTest {
     @ParameterizedTest
     @CsvSource({"true, LOCAL, 0", "false, LOCAL, 1000000", "false, TOPIC, 0", "true, TOPIC, 1000000"})
     void endsWhereSqlWould(boolean isLeft, Exchange exchange, long cacheBytes) {
-        StreamsConfig config = StreamsConfig.of("fk-app")
+        AppConfig config = AppConfig.of("fk-app")
                 .withStateDir(temp.resolve("state"))
                 .withCommitIntervalMs(5)
                 .withMaxCacheBytes(cacheBytes)

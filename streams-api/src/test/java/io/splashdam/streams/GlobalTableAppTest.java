@@ -5,19 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.GlobalKTable;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.dsl.GlobalKTable;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.ReadOnlyKeyValueStore;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -56,7 +54,7 @@ class GlobalTableAppTest {
     private StreamsApp app(LogClient logClient, StoreKind kind) {
         return new StreamsApp(
                 topology(),
-                StreamsConfig.of("global")
+                AppConfig.of("global")
                         .withStateDir(temp.resolve("state"))
                         .withStore(kind)
                         .withCommitIntervalMs(5),
@@ -125,7 +123,7 @@ class GlobalTableAppTest {
             put(splashdam, "cities", 0, "a", "b");
             try (StreamsApp app = new StreamsApp(
                     builder.build(),
-                    StreamsConfig.of("global").withStateDir(temp.resolve("state")),
+                    AppConfig.of("global").withStateDir(temp.resolve("state")),
                     Embedded.on(splashdam))) {
                 app.start();
                 assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();

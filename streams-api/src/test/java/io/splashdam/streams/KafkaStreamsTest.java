@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.errors.InvalidStateStoreException;
-import io.splashdam.errors.StreamsNotStartedException;
-import io.splashdam.errors.UnknownStateStoreException;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.HostInfo;
-import io.splashdam.stores.QueryableStoreTypes;
-import io.splashdam.stores.ReadOnlyKeyValueStore;
-import io.splashdam.stores.ValueAndTimestamp;
+import io.splashdam.streams.errors.InvalidStateStoreException;
+import io.splashdam.streams.errors.StreamsNotStartedException;
+import io.splashdam.streams.errors.UnknownStateStoreException;
+import io.splashdam.streams.state.HostInfo;
+import io.splashdam.streams.state.QueryableStoreTypes;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import io.splashdam.streams.state.ValueAndTimestamp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,12 +50,12 @@ class KafkaStreamsTest {
 
     private KafkaStreams instance(int port) {
         Properties properties = new Properties();
-        properties.put(StreamsConfig.APPLICATION_ID_CONFIG, "word-count");
-        properties.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
-        properties.put(StreamsConfig.APPLICATION_SERVER_CONFIG, "here:" + port);
+        properties.put(AppConfig.APPLICATION_ID_CONFIG, "word-count");
+        properties.put(AppConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
+        properties.put(AppConfig.APPLICATION_SERVER_CONFIG, "here:" + port);
         properties.put(
-                StreamsConfig.STATE_DIR_CONFIG, temp.resolve("state" + port).toString());
-        properties.put(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 1);
+                AppConfig.STATE_DIR_CONFIG, temp.resolve("state" + port).toString());
+        properties.put(AppConfig.NUM_STANDBY_REPLICAS_CONFIG, 1);
         return new KafkaStreams(WordCountAppTest.wordCount(), properties);
     }
 

@@ -79,8 +79,8 @@ class KilledAppTest {
         }
     }
 
-    private static StreamsConfig config(Path temp) {
-        return StreamsConfig.of("word-count")
+    private static AppConfig config(Path temp) {
+        return AppConfig.of("word-count")
                 .withStateDir(temp.resolve("state"))
                 .withCommitIntervalMs(20)
                 .withStateFlushIntervalMs(300);

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
-import io.splashdam.runtime.ProcessingFailure;
+import io.splashdam.engine.runtime.ProcessingFailure;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,8 +60,8 @@ class LifeTest {
     }
 
     private StreamsApp app(int failures) {
-        StreamsConfig config =
-                StreamsConfig.of("life").withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
+        AppConfig config =
+                AppConfig.of("life").withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
         StreamsApp app = new StreamsApp(topology(new AtomicInteger(failures)), config, Embedded.on(splashdam));
         app.setStateListener((to, from) -> states.add(to));
         return app;

@@ -1,12 +1,12 @@
 package io.splashdam.streams;
 
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalReader;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;
 import io.splashdam.record.RecordView;
-import io.splashdam.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -73,7 +71,7 @@ class PartitionThreadsTest {
                 long expected = runs;
                 threads.clear();
                 write(splashdam);
-                StreamsConfig config = StreamsConfig.of("shared")
+                AppConfig config = AppConfig.of("shared")
                         .withStateDir(temp.resolve("state"))
                         .withThreads(count);
                 try (StreamsApp app = new StreamsApp(counts(), config, Embedded.on(splashdam))) {

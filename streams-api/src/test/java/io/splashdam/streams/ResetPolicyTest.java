@@ -3,17 +3,15 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.AutoOffsetReset;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +38,7 @@ class ResetPolicyTest {
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()).withOffsetResetPolicy(policy))
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
         return new StreamsApp(
-                builder.build(), StreamsConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
+                builder.build(), AppConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
     }
 
     private static void write(Splashdam splashdam, String key, Duration ago) {

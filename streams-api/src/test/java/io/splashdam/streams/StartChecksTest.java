@@ -5,30 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.KTable;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Named;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.Repartitioned;
-import io.splashdam.dsl.StreamJoined;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.operator.PassThrough;
-import io.splashdam.runtime.ProcessingFailure;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.dsl.KStream;
+import io.splashdam.engine.dsl.KTable;
+import io.splashdam.engine.operator.PassThrough;
+import io.splashdam.engine.runtime.ProcessingFailure;
+import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.SinkNode;
+import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.engine.topology.TopologyBuilder;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.Stores;
-import io.splashdam.testing.TopologyTestDriver;
-import io.splashdam.time.JoinWindows;
-import io.splashdam.topology.ProcessorNode;
-import io.splashdam.topology.SinkNode;
-import io.splashdam.topology.SourceNode;
-import io.splashdam.topology.TopologyBuilder;
-import io.splashdam.topology.TopologyException;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +48,8 @@ class StartChecksTest {
     }
 
     private StreamsApp app(Splashdam splashdam, String id) {
-        StreamsConfig config =
-                StreamsConfig.of(id).withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
+        AppConfig config =
+                AppConfig.of(id).withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
         return new StreamsApp(builder.build(), config, Embedded.on(splashdam));
     }
 
@@ -155,7 +153,7 @@ class StartChecksTest {
                 .groupByKey(Grouped.with(STRING, STRING))
                 .reduce(
                         (a, b) -> b,
-                        Materialized.<String, String, io.splashdam.stores.KeyValueStore<String, String>>as("last")
+                        Materialized.<String, String, io.splashdam.streams.state.KeyValueStore<String, String>>as("last")
                                 .withKeySerde(STRING)
                                 .withValueSerde(wrong));
         try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
@@ -227,7 +225,7 @@ class StartChecksTest {
         nodes.add(new SourceNode("c", List.of("two"), STRING, STRING, null));
         nodes.add(new SinkNode("d", List.of("c"), "one", STRING, STRING));
         try (Splashdam splashdam = Splashdam.inMemory()) {
-            StreamsConfig config = StreamsConfig.of("a").withStateDir(temp);
+            AppConfig config = AppConfig.of("a").withStateDir(temp);
             assertThatThrownBy(() -> new StreamsApp(nodes.build(), config, Embedded.on(splashdam)).start())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("cycle")

@@ -3,9 +3,9 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.dsl.WallclockTimestampExtractor;
-import io.splashdam.runtime.ProcessingGuarantee;
-import io.splashdam.topology.OffsetReset;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.streams.processor.WallclockTimestampExtractor;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class StreamsConfigTest {
     @Test
     void settingsAreReadByKafkasNames() {
-        StreamsConfig config = StreamsConfig.parse(Map.of(
+        AppConfig config = AppConfig.parse(Map.of(
                 "application.id", "a",
                 "state.dir", "/s",
                 "default.dsl.store", "in_memory",
@@ -46,45 +46,45 @@ class StreamsConfigTest {
     private static ProcessingGuarantee guarantee(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("application.id", "app");
-        return StreamsConfig.parse(all).guarantee();
+        return AppConfig.parse(all).guarantee();
     }
 
     @Test
     void bytesMayHaveAUnit() {
-        assertThat(StreamsConfig.parse(Map.of("application.id", "a", "state.memory", "256mb"))
+        assertThat(AppConfig.parse(Map.of("application.id", "a", "state.memory", "256mb"))
                         .stateMemoryBytes())
                 .isEqualTo(256L << 20);
-        assertThat(StreamsConfig.parse(Map.of("application.id", "a", "state.memory", "67108864"))
+        assertThat(AppConfig.parse(Map.of("application.id", "a", "state.memory", "67108864"))
                         .stateMemoryBytes())
                 .isEqualTo(64L << 20);
-        assertThatThrownBy(() -> StreamsConfig.parse(Map.of("application.id", "a", "state.memory", "much")))
+        assertThatThrownBy(() -> AppConfig.parse(Map.of("application.id", "a", "state.memory", "much")))
                 .hasMessageContaining("state.memory=much");
     }
 
     @Test
     void anUnknownKeyIsRefusedWithTheNearestKnownOne() {
-        assertThatThrownBy(() -> StreamsConfig.parse(Map.of("application.id", "a", "commit.intervall.ms", "7")))
+        assertThatThrownBy(() -> AppConfig.parse(Map.of("application.id", "a", "commit.intervall.ms", "7")))
                 .hasMessage("commit.intervall.ms is not a setting; did you mean commit.interval.ms?");
     }
 
     @Test
     void wrongValuesAreRefusedWithTheirKey() {
-        assertThatThrownBy(() -> StreamsConfig.parse(Map.of("application.id", "a", "commit.interval.ms", "soon")))
+        assertThatThrownBy(() -> AppConfig.parse(Map.of("application.id", "a", "commit.interval.ms", "soon")))
                 .hasMessageContaining("commit.interval.ms=soon");
-        assertThatThrownBy(() -> StreamsConfig.of("a").withCommitIntervalMs(-1))
+        assertThatThrownBy(() -> AppConfig.of("a").withCommitIntervalMs(-1))
                 .hasMessageContaining("commit.interval.ms=-1");
-        assertThatThrownBy(() -> StreamsConfig.of("a b")).hasMessageContaining("application.id=a b");
-        assertThatThrownBy(() -> StreamsConfig.parse(Map.of())).hasMessageContaining("application.id is missing");
-        assertThatThrownBy(() -> StreamsConfig.parse(Map.of("application.id", "a", "exchange", "radio")))
+        assertThatThrownBy(() -> AppConfig.of("a b")).hasMessageContaining("application.id=a b");
+        assertThatThrownBy(() -> AppConfig.parse(Map.of())).hasMessageContaining("application.id is missing");
+        assertThatThrownBy(() -> AppConfig.parse(Map.of("application.id", "a", "exchange", "radio")))
                 .hasMessageContaining("exchange=radio: expected local or topic");
     }
 
     @Test
     void keysOfKafkaStreamsThatMeanNothingHereAreAccepted() {
-        assertThat(StreamsConfig.parse(Map.of("application.id", "a", "poll.ms", "7", "max.task.idle.ms", "1"))
+        assertThat(AppConfig.parse(Map.of("application.id", "a", "poll.ms", "7", "max.task.idle.ms", "1"))
                         .commitIntervalMs())
-                .isEqualTo(StreamsConfig.of("a").commitIntervalMs());
-        assertThatThrownBy(() -> StreamsConfig.parse(Map.of("application.id", "a", "processor.wrapper.class", "W")))
+                .isEqualTo(AppConfig.of("a").commitIntervalMs());
+        assertThatThrownBy(() -> AppConfig.parse(Map.of("application.id", "a", "processor.wrapper.class", "W")))
                 .hasMessageContaining("processor.wrapper.class is not supported");
     }
 
@@ -94,21 +94,21 @@ class StreamsConfigTest {
         ConsumerConfig.configNames().forEach(name -> settings.putIfAbsent(name, "1"));
         ProducerConfig.configNames().forEach(name -> settings.putIfAbsent(name, "1"));
         settings.put("auto.offset.reset", "latest");
-        assertThat(StreamsConfig.parse(settings).given()).containsAllEntriesOf(settings);
+        assertThat(AppConfig.parse(settings).given()).containsAllEntriesOf(settings);
     }
 
     @Test
     void topicsAreMadeWithTheSettingsForTopics() {
         Properties properties = new Properties();
-        properties.put(StreamsConfig.APPLICATION_ID_CONFIG, "a");
-        properties.put(StreamsConfig.topicPrefix("segment.bytes"), 1 << 24);
-        assertThat(new StreamsConfig(properties).topicSettings()).isEqualTo(Map.of("segment.bytes", "16777216"));
+        properties.put(AppConfig.APPLICATION_ID_CONFIG, "a");
+        properties.put(AppConfig.topicPrefix("segment.bytes"), 1 << 24);
+        assertThat(new AppConfig(properties).topicSettings()).isEqualTo(Map.of("segment.bytes", "16777216"));
     }
 
     @Test
     void anExtractorIsFoundByKafkasName() {
         String kafkas = "org.apache.kafka.streams.processor.WallclockTimestampExtractor";
-        assertThat(StreamsConfig.parse(Map.of("application.id", "a", "default.timestamp.extractor", kafkas))
+        assertThat(AppConfig.parse(Map.of("application.id", "a", "default.timestamp.extractor", kafkas))
                         .defaultTimestampExtractor())
                 .isInstanceOf(WallclockTimestampExtractor.class);
     }

@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +44,7 @@ class TopicPatternTest {
     }
 
     private StreamsApp app(Topology topology, LogClient logClient) {
-        return new StreamsApp(topology, StreamsConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
+        return new StreamsApp(topology, AppConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
     }
 
     private static Splashdam withTopics(String... topics) {

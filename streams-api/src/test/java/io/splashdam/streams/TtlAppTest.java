@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueStore;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.state.KeyValueStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +38,7 @@ class TtlAppTest {
     }
 
     private StreamsApp start(Splashdam splashdam) {
-        StreamsConfig config = StreamsConfig.of("ttl").withStateDir(temp.resolve("state"));
+        AppConfig config = AppConfig.of("ttl").withStateDir(temp.resolve("state"));
         StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam));
         app.start();
         return app;

@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.runtime.Exchange;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.time.EmitStrategy;
-import io.splashdam.time.TimeWindows;
-import io.splashdam.time.Watermarks;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -63,7 +61,7 @@ class WatermarkAppTest {
     }
 
     private StreamsApp app(Exchange exchange) {
-        StreamsConfig config = StreamsConfig.of("windows")
+        AppConfig config = AppConfig.of("windows")
                 .withStateDir(temp.resolve("state"))
                 .withCommitIntervalMs(20)
                 .withExchange(exchange);

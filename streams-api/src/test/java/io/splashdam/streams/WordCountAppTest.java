@@ -6,21 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.runtime.ProcessingFailure;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.Compression;
-import io.splashdam.runtime.ProcessingFailure;
-import io.splashdam.runtime.StartFailure;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValue;
-import io.splashdam.stores.KeyValueIterator;
-import io.splashdam.topology.Topology;
-import io.splashdam.topology.TopologyException;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.state.KeyValueIterator;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,8 +49,8 @@ class WordCountAppTest {
         return builder.build();
     }
 
-    private StreamsConfig config() {
-        return StreamsConfig.of("word-count")
+    private AppConfig config() {
+        return AppConfig.of("word-count")
                 .withStateDir(temp.resolve("state"))
                 .withCommitIntervalMs(5);
     }

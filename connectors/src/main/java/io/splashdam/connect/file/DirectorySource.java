@@ -9,7 +9,7 @@ import io.splashdam.connect.file.InboxPosition.Stamp;
 import io.splashdam.connect.file.InboxPosition.State;
 import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.file.RecordReader.Result;
-import io.splashdam.operator.Header;
+import io.splashdam.engine.operator.Header;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

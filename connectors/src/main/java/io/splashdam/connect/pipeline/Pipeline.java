@@ -3,10 +3,10 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
-import io.splashdam.runtime.LogClient;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * builder.stream(Sources.of("lines", FileTail.of(Path.of("access.log"))), Consumed.with(Serdes.String(), Serdes.String()))
  *         .filter((key, line) -> line.contains(" 500 "))
  *         .to(Sinks.of("errors", FileSink.into(Path.of("errors"))), Produced.with(Serdes.String(), Serdes.String()));
- * try (Pipeline pipeline = new Pipeline(builder.build(), StreamsConfig.of("errors"), Embedded.on(splashdam))) {
+ * try (Pipeline pipeline = new Pipeline(builder.build(), AppConfig.of("errors"), Embedded.on(splashdam))) {
  *     pipeline.start();
  *     pipeline.app().awaitEnd();
  * }
@@ -36,7 +36,7 @@ public final class Pipeline implements AutoCloseable {
     private static final long CHECK_MS = 5;
 
     private final Topology topology;
-    private final StreamsConfig config;
+    private final AppConfig config;
     private final LogClient logClient;
     private final StreamsApp app;
     private final ConnectRunner connectors;
@@ -46,7 +46,7 @@ public final class Pipeline implements AutoCloseable {
      *
      * @param logClient is closed with the pipeline
      */
-    public Pipeline(Topology topology, StreamsConfig config, LogClient logClient) {
+    public Pipeline(Topology topology, AppConfig config, LogClient logClient) {
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;

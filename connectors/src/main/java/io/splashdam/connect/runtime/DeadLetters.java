@@ -1,8 +1,8 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.connect.SinkRecord;
-import io.splashdam.operator.Header;
-import io.splashdam.task.Outputs;
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

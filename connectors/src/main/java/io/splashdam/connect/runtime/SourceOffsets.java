@@ -2,9 +2,9 @@ package io.splashdam.connect.runtime;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
-import io.splashdam.runtime.LogClient;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.task.Outputs;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

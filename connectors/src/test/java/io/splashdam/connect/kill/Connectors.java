@@ -14,7 +14,7 @@ import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

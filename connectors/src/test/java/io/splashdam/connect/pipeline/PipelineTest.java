@@ -8,18 +8,18 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.runtime.StartFailure;
+import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.topology.ConnectorRef;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.ConnectorRef;
-import io.splashdam.topology.Topology;
-import io.splashdam.topology.TopologyException;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +51,8 @@ class PipelineTest {
         return builder.build();
     }
 
-    private StreamsConfig config() {
-        return StreamsConfig.of("errors").withStateDir(temp.resolve("state")).withCommitIntervalMs(10);
+    private AppConfig config() {
+        return AppConfig.of("errors").withStateDir(temp.resolve("state")).withCommitIntervalMs(10);
     }
 
     @Test

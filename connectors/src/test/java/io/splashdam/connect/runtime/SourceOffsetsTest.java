@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.RetriableFailure;
-import io.splashdam.kafka.KafkaCluster;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.OutputTransaction;
-import io.splashdam.runtime.ProcessingGuarantee;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.operator.Column;
-import io.splashdam.operator.RecordBatch;
-import io.splashdam.runtime.LogClient;
-import io.splashdam.runtime.ProcessingGuarantee;
-import io.splashdam.runtime.RecordSource;
-import io.splashdam.runtime.SourceBatch;
+import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.runtime.RecordSource;
+import io.splashdam.engine.runtime.SourceBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

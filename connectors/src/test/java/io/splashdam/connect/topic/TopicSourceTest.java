@@ -10,7 +10,7 @@ import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.TopicRecords;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.kafka.KafkaCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

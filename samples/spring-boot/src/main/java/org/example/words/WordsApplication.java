@@ -1,16 +1,16 @@
 package org.example.words;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public class WordsApplication {
 
     @Bean(initMethod = "start")
     StreamsApp streamsApp(Topology topology, Splashdam splashdam, @Value("${words.directory}") String directory) {
-        StreamsConfig config = StreamsConfig.of("words").withStateDir(Path.of(directory, "streams"));
+        AppConfig config = AppConfig.of("words").withStateDir(Path.of(directory, "streams"));
         return new StreamsApp(topology, config, Embedded.on(splashdam));
     }
 

@@ -4,22 +4,22 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
+import io.splashdam.engine.dsl.KStream;
 import io.splashdam.samples.Sample;
 import io.splashdam.state.serde.JsonSerde;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.time.EmitStrategy;
-import io.splashdam.time.TimeWindows;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ public final class AccessLog implements Sample {
     }
 
     private static void read(Splashdam splashdam, Path log, Path directory) throws InterruptedException {
-        StreamsConfig config = StreamsConfig.of("access-log-alerts").withStateDir(directory.resolve("state"));
+        AppConfig config = AppConfig.of("access-log-alerts").withStateDir(directory.resolve("state"));
         try (Pipeline pipeline = new Pipeline(topology(log), config, Embedded.on(splashdam))) {
             pipeline.start();
             pipeline.awaitExhausted(Duration.ofSeconds(30));

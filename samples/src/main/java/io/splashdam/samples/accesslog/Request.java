@@ -1,6 +1,6 @@
 package io.splashdam.samples.accesslog;
 
-import io.splashdam.errors.ConsumerRecord;
+import io.splashdam.streams.errors.ConsumerRecord;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;

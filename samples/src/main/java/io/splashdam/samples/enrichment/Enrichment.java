@@ -1,20 +1,20 @@
 package io.splashdam.samples.enrichment;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.KTable;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
+import io.splashdam.engine.dsl.KStream;
+import io.splashdam.engine.dsl.KTable;
 import io.splashdam.samples.Sample;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public final class Enrichment implements Sample {
             for (String topic : new String[] {ORDERS, CUSTOMERS, SHIPMENTS}) {
                 splashdam.client().createTopicIfAbsent(topic, 2, Map.of());
             }
-            StreamsConfig config = StreamsConfig.of("enrichment").withStateDir(directory.resolve("state"));
+            AppConfig config = AppConfig.of("enrichment").withStateDir(directory.resolve("state"));
             try (StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam));
                     var customers = TopicWriter.of(splashdam, CUSTOMERS, TEXT, TEXT);
                     var orders = TopicWriter.of(splashdam, ORDERS, TEXT, TEXT)) {

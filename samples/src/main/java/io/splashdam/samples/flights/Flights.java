@@ -1,15 +1,15 @@
 package io.splashdam.samples.flights;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.KTable;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
+import io.splashdam.engine.dsl.KTable;
 import io.splashdam.state.serde.JsonSerde;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,24 +1,24 @@
 package io.splashdam.samples.newsfeed;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.KTable;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
+import io.splashdam.engine.dsl.KStream;
+import io.splashdam.engine.dsl.KTable;
 import io.splashdam.samples.Sample;
 import io.splashdam.state.serde.JsonSerde;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValue;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class NewsFeed implements Sample {
     private static Map<String, Posts> buildFeeds(Splashdam splashdam, String feeds, Path directory)
             throws InterruptedException {
         splashdam.client().createTopicIfAbsent(feeds, 1, Map.of("cleanup.policy", "compact"));
-        StreamsConfig config = StreamsConfig.of(feeds).withStateDir(directory.resolve("state"));
+        AppConfig config = AppConfig.of(feeds).withStateDir(directory.resolve("state"));
         try (StreamsApp app = new StreamsApp(topology(feeds), config, Embedded.on(splashdam))) {
             app.start();
             app.awaitCaughtUp(Duration.ofSeconds(30));

@@ -1,20 +1,20 @@
 package io.splashdam.samples.pageviews;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
 import io.splashdam.samples.Sample;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.time.EmitStrategy;
-import io.splashdam.time.TimeWindows;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class PageViews implements Sample {
             splashdam.client().createTopicIfAbsent(VISITS, 1, Map.of());
             splashdam.client().createTopicIfAbsent(VIEWS, 1, Map.of());
             writeVisits(splashdam);
-            StreamsConfig config = StreamsConfig.of("page-views").withStateDir(directory.resolve("state"));
+            AppConfig config = AppConfig.of("page-views").withStateDir(directory.resolve("state"));
             try (StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam))) {
                 app.start();
                 app.awaitCaughtUp(Duration.ofSeconds(30));

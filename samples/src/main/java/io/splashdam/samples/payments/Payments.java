@@ -1,19 +1,19 @@
 package io.splashdam.samples.payments;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
 import io.splashdam.samples.Sample;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -86,7 +86,7 @@ public final class Payments implements Sample {
     /** Runs the application in the child process that is killed. */
     public static void main(String[] args) throws InterruptedException {
         Path directory = Path.of(args[0]);
-        StreamsConfig config = StreamsConfig.of("payments").withStateDir(directory.resolve("state"));
+        AppConfig config = AppConfig.of("payments").withStateDir(directory.resolve("state"));
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
                 StreamsApp app = new StreamsApp(topology(Long.parseLong(args[1])), config, Embedded.on(splashdam))) {
             app.start();

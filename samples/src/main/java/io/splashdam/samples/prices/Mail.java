@@ -1,6 +1,6 @@
 package io.splashdam.samples.prices;
 
-import io.splashdam.stores.KeyValue;
+import io.splashdam.streams.KeyValue;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;

@@ -4,18 +4,18 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.samples.Sample;
 import io.splashdam.state.serde.JsonSerde;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.ReadOnlyKeyValueStore;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.topology.Topology;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -54,7 +54,7 @@ public final class Prices implements Sample {
                 Files.copy(Objects.requireNonNull(shipped), inbox.resolve(mail));
             }
         }
-        StreamsConfig config = StreamsConfig.of("prices").withStateDir(directory.resolve("state"));
+        AppConfig config = AppConfig.of("prices").withStateDir(directory.resolve("state"));
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
                 Pipeline pipeline = new Pipeline(topology(inbox), config, Embedded.on(splashdam))) {
             pipeline.start();

@@ -1,5 +1,6 @@
 package io.splashdam.state.changelog;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
@@ -7,7 +8,6 @@ import io.splashdam.state.StateWrite;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.VersionedStore;
-import io.splashdam.state.serde.ByteSink;
 import org.jspecify.annotations.Nullable;
 
 /** Restores a store from its changelog. Owned by the task's thread. */

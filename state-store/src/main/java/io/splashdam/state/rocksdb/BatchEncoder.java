@@ -1,6 +1,6 @@
 package io.splashdam.state.rocksdb;
 
-import io.splashdam.state.serde.ByteSink;
+import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 
 /**

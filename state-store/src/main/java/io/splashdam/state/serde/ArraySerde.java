@@ -1,5 +1,6 @@
 package io.splashdam.state.serde;
 
+import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 import java.util.function.Function;
 

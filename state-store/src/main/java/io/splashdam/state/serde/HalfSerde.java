@@ -1,5 +1,6 @@
 package io.splashdam.state.serde;
 
+import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 
 /** One side of a serde, which knows the other. */

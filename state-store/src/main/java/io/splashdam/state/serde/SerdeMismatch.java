@@ -1,5 +1,7 @@
 package io.splashdam.state.serde;
 
+import io.splashdam.state.ByteSink;
+
 /** An object was given to a serde of another type; the message names both and what to do. */
 public final class SerdeMismatch extends RuntimeException {
     private static final long serialVersionUID = 1L;

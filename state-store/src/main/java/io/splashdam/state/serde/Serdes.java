@@ -1,5 +1,6 @@
 package io.splashdam.state.serde;
 
+import io.splashdam.state.ByteSink;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -31,7 +31,7 @@ class ProgramsTest {
             Oracle.compare(new Case(
                             name,
                             any -> (org.apache.kafka.streams.Topology) program.theirs("topology"),
-                            any -> (io.splashdam.topology.Topology) program.ours("topology"),
+                            any -> (io.splashdam.streams.Topology) program.ours("topology"),
                             Inputs.USUAL)
                     .ordered(Case.Order.PER_KEY));
         }

@@ -1,6 +1,6 @@
 package io.splashdam.oracle;
 
-import io.splashdam.dsl.StreamsBuilder;
+import io.splashdam.streams.StreamsBuilder;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 public record Case(
         String name,
         Function<org.apache.kafka.streams.StreamsBuilder, org.apache.kafka.streams.Topology> kafkaStreams,
-        Function<StreamsBuilder, io.splashdam.topology.Topology> splashdam,
+        Function<StreamsBuilder, io.splashdam.streams.Topology> splashdam,
         Inputs inputs,
         boolean isContinuing,
         Order order,
@@ -44,7 +44,7 @@ public record Case(
     public Case(
             String name,
             Function<org.apache.kafka.streams.StreamsBuilder, org.apache.kafka.streams.Topology> kafkaStreams,
-            Function<StreamsBuilder, io.splashdam.topology.Topology> ours,
+            Function<StreamsBuilder, io.splashdam.streams.Topology> ours,
             Inputs inputs) {
         this(name, kafkaStreams, ours, inputs, false, Order.OF_RECORDS, List.of());
     }

@@ -61,8 +61,8 @@ class ForeignKeyJoinDifferentialTest {
                                                             ? null
                                                             : "k" + (v.charAt(1) + k.charAt(1)) % 3,
                                                     (l, r) -> l + "+" + r,
-                                                    io.splashdam.dsl.TableJoined.as("joined"),
-                                                    io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                                    io.splashdam.streams.kstream.TableJoined.as("joined"),
+                                                    io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                             .withValueSerde(io.splashdam.state.serde.Serdes.String()))
                                             .toStream()
                                             .to("out");
@@ -89,7 +89,7 @@ class ForeignKeyJoinDifferentialTest {
                                                     .mapValues(v -> v + "!");
                                             var right = b.<String, String>table("right")
                                                     .filter((k, v) -> v.length() > 2);
-                                            io.splashdam.dsl.ValueJoiner<String, String, String> both =
+                                            io.splashdam.streams.kstream.ValueJoiner<String, String, String> both =
                                                     (l, r) -> l + "+" + r;
                                             left.join(right, v -> v.startsWith("a") ? null : "k" + v.charAt(1), both)
                                                     .join(
@@ -151,8 +151,8 @@ class ForeignKeyJoinDifferentialTest {
                                                             ? null
                                                             : "k" + (v.charAt(1) + k.charAt(1)) % 3,
                                                     (l, r) -> l + "+" + r,
-                                                    io.splashdam.dsl.TableJoined.as("joined"),
-                                                    io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                                    io.splashdam.streams.kstream.TableJoined.as("joined"),
+                                                    io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                             .withValueSerde(io.splashdam.state.serde.Serdes.String()))
                                             .toStream()
                                             .to("out");
@@ -182,7 +182,7 @@ class ForeignKeyJoinDifferentialTest {
                                                     .mapValues(v -> v + "!");
                                             var right = b.<String, String>table("right")
                                                     .filter((k, v) -> v.length() > 2);
-                                            io.splashdam.dsl.ValueJoiner<String, String, String> both =
+                                            io.splashdam.streams.kstream.ValueJoiner<String, String, String> both =
                                                     (l, r) -> l + "+" + r;
                                             left.leftJoin(
                                                             right,
@@ -228,7 +228,7 @@ class ForeignKeyJoinDifferentialTest {
                                             .count()
                                             .mapValues(
                                                     n -> "k" + n % 3,
-                                                    io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                                    io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                             .withKeySerde(io.splashdam.state.serde.Serdes.String())
                                                             .withValueSerde(io.splashdam.state.serde.Serdes.String()));
                                     counts.leftJoin(b.<String, String>table("right"), v -> v, (l, r) -> l + "+" + r)

@@ -26,16 +26,16 @@ class GlobalTableDifferentialTest {
         }
     }
 
-    private static final class OurFill implements io.splashdam.processor.Processor<String, String, Object, Object> {
-        private io.splashdam.stores.KeyValueStore<String, String> store;
+    private static final class OurFill implements io.splashdam.streams.processor.api.Processor<String, String, Object, Object> {
+        private io.splashdam.streams.state.KeyValueStore<String, String> store;
 
         @Override
-        public void init(io.splashdam.processor.ProcessorContext<Object, Object> context) {
+        public void init(io.splashdam.streams.processor.api.ProcessorContext<Object, Object> context) {
             store = context.getStateStore("filled");
         }
 
         @Override
-        public void process(io.splashdam.processor.Record<String, String> record) {
+        public void process(io.splashdam.streams.processor.api.Record<String, String> record) {
             if (record.key() != null) {
                 store.put(record.key(), record.value() == null ? null : record.value() + "@" + record.timestamp());
             }
@@ -65,18 +65,18 @@ class GlobalTableDifferentialTest {
         }
     }
 
-    private static final class OurAsk implements io.splashdam.processor.FixedKeyProcessor<String, String, String> {
-        private io.splashdam.processor.FixedKeyProcessorContext<String, String> context;
-        private io.splashdam.stores.KeyValueStore<String, String> store;
+    private static final class OurAsk implements io.splashdam.streams.processor.api.FixedKeyProcessor<String, String, String> {
+        private io.splashdam.streams.processor.api.FixedKeyProcessorContext<String, String> context;
+        private io.splashdam.streams.state.KeyValueStore<String, String> store;
 
         @Override
-        public void init(io.splashdam.processor.FixedKeyProcessorContext<String, String> context) {
+        public void init(io.splashdam.streams.processor.api.FixedKeyProcessorContext<String, String> context) {
             this.context = context;
             this.store = context.getStateStore("filled");
         }
 
         @Override
-        public void process(io.splashdam.processor.FixedKeyRecord<String, String> record) {
+        public void process(io.splashdam.streams.processor.api.FixedKeyRecord<String, String> record) {
             StringBuilder all = new StringBuilder(record.key() + "=" + store.get("k1"));
             try (var entries = store.range("k0", "k2")) {
                 entries.forEachRemaining(
@@ -132,8 +132,8 @@ class GlobalTableDifferentialTest {
                                 b -> {
                                     var table = b.<String, String>globalTable(
                                             "table",
-                                            io.splashdam.dsl.Consumed.as("read"),
-                                            io.splashdam.dsl.Materialized.as("kept"));
+                                            io.splashdam.streams.kstream.Consumed.as("read"),
+                                            io.splashdam.streams.kstream.Materialized.as("kept"));
                                     b.<String, String>stream("in")
                                             .filter((k, v) -> v != null)
                                             .selectKey((k, v) -> v.length() % 2 == 0 ? null : "k" + v.charAt(1))
@@ -141,7 +141,7 @@ class GlobalTableDifferentialTest {
                                                     table,
                                                     (k, v) -> k,
                                                     (k, l, r) -> k + l + "+" + r,
-                                                    io.splashdam.dsl.Named.as("enrich"))
+                                                    io.splashdam.streams.kstream.Named.as("enrich"))
                                             .groupByKey()
                                             .count()
                                             .toStream()
@@ -182,12 +182,12 @@ class GlobalTableDifferentialTest {
                                 },
                                 b -> {
                                     b.addGlobalStore(
-                                            io.splashdam.stores.Stores.keyValueStoreBuilder(
-                                                    io.splashdam.stores.Stores.inMemoryKeyValueStore("filled"),
+                                            io.splashdam.streams.state.Stores.keyValueStoreBuilder(
+                                                    io.splashdam.streams.state.Stores.inMemoryKeyValueStore("filled"),
                                                     io.splashdam.state.serde.Serdes.String(),
                                                     io.splashdam.state.serde.Serdes.String()),
                                             "table",
-                                            io.splashdam.dsl.Consumed.<String, String>with(null, null),
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with(null, null),
                                             OurFill::new);
                                     b.<String, String>stream("in")
                                             .processValues(OurAsk::new)

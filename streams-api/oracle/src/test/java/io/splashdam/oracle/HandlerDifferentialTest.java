@@ -56,8 +56,8 @@ class HandlerDifferentialTest {
                                                 "out",
                                                 org.apache.kafka.streams.kstream.Produced.with(
                                                         THEIR_STRING, THEIR_STRING)),
-                                b -> b.stream("in", io.splashdam.dsl.Consumed.with(OUR_STRING, ours()))
-                                        .to("out", io.splashdam.dsl.Produced.with(OUR_STRING, OUR_STRING))),
+                                b -> b.stream("in", io.splashdam.streams.kstream.Consumed.with(OUR_STRING, ours()))
+                                        .to("out", io.splashdam.streams.kstream.Produced.with(OUR_STRING, OUR_STRING))),
                         Case.of(
                                 "mapValues",
                                 b -> b.<String, String>stream("in")
@@ -78,7 +78,7 @@ class HandlerDifferentialTest {
                                 b -> b.<String, String>stream("in")
                                         .filter((key, value) -> key != null && value != null && strict(value) != null)
                                         .map((key, value) ->
-                                                new io.splashdam.stores.KeyValue<>(key.toUpperCase(), value + key))
+                                                new io.splashdam.streams.KeyValue<>(key.toUpperCase(), value + key))
                                         .selectKey((key, value) -> key.charAt(1) == '2' ? strict(POISON) : key)
                                         .peek((key, value) -> strict(value.replace("b0", POISON)))
                                         .to("out")),
@@ -137,7 +137,7 @@ class HandlerDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in")
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                         Duration.ofMillis(100), Duration.ofMillis(50))
                                                 .advanceBy(Duration.ofMillis(50)))
                                         .reduce((all, value) -> tail(all + strict(value)))
@@ -171,7 +171,7 @@ class HandlerDifferentialTest {
                                         .leftJoin(
                                                 b.<String, String>stream("b"),
                                                 (left, right) -> right == null ? left : strict(left + "+" + right),
-                                                io.splashdam.time.JoinWindows.ofTimeDifferenceWithNoGrace(
+                                                io.splashdam.streams.kstream.JoinWindows.ofTimeDifferenceWithNoGrace(
                                                         Duration.ofMillis(60)))
                                         .to("out")),
                         Case.of(
@@ -183,7 +183,7 @@ class HandlerDifferentialTest {
                                                 org.apache.kafka.streams.kstream.Produced.with(THEIR_STRING, theirs())),
                                 b -> b.<String, String>stream("in")
                                         .mapValues(value -> value)
-                                        .to("out", io.splashdam.dsl.Produced.with(OUR_STRING, ours()))),
+                                        .to("out", io.splashdam.streams.kstream.Produced.with(OUR_STRING, ours()))),
                         Case.of(
                                 "writing a key between sub-topologies",
                                 b -> b.<String, String>stream("in")
@@ -199,10 +199,10 @@ class HandlerDifferentialTest {
                                 b -> b.<String, String>stream("in")
                                         .groupBy(
                                                 (key, value) -> value,
-                                                io.splashdam.dsl.Grouped.with(ours(), OUR_STRING))
+                                                io.splashdam.streams.kstream.Grouped.with(ours(), OUR_STRING))
                                         .reduce((one, other) -> other)
                                         .toStream()
-                                        .to("out", io.splashdam.dsl.Produced.with(OUR_STRING, OUR_STRING))))
+                                        .to("out", io.splashdam.streams.kstream.Produced.with(OUR_STRING, OUR_STRING))))
                 .map(Case::continuing);
     }
 

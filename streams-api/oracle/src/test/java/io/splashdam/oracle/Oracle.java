@@ -2,8 +2,8 @@ package io.splashdam.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.runtime.Exchange;
-import io.splashdam.topology.Topology;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.streams.Topology;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

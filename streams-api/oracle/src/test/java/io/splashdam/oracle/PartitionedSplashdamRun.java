@@ -1,11 +1,11 @@
 package io.splashdam.oracle;
 
-import io.splashdam.operator.Header;
-import io.splashdam.runtime.Exchange;
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.task.DefaultSerdes;
+import io.splashdam.engine.testing.PartitionedDriver;
+import io.splashdam.engine.testing.PartitionedDriver.Piped;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.task.DefaultSerdes;
-import io.splashdam.testing.PartitionedDriver;
-import io.splashdam.testing.PartitionedDriver.Piped;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

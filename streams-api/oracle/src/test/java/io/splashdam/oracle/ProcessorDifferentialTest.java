@@ -1,15 +1,15 @@
 package io.splashdam.oracle;
 
-import io.splashdam.processor.ContextualFixedKeyProcessor;
-import io.splashdam.processor.ContextualProcessor;
-import io.splashdam.processor.FixedKeyRecord;
-import io.splashdam.processor.ProcessorContext;
-import io.splashdam.processor.PunctuationType;
-import io.splashdam.processor.Record;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueStore;
-import io.splashdam.stores.Stores;
-import io.splashdam.stores.TimestampedKeyValueStore;
+import io.splashdam.streams.processor.PunctuationType;
+import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
+import io.splashdam.streams.processor.api.ContextualProcessor;
+import io.splashdam.streams.processor.api.FixedKeyRecord;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.Stores;
+import io.splashdam.streams.state.TimestampedKeyValueStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -197,9 +197,9 @@ class ProcessorDifferentialTest {
                                     .to("out");
                         },
                         b -> {
-                            b.<String, String>table("table", io.splashdam.dsl.Materialized.as("table"));
+                            b.<String, String>table("table", io.splashdam.streams.kstream.Materialized.as("table"));
                             b.<String, String>stream("in")
-                                    .processValues(OurLookup::new, io.splashdam.dsl.Named.as("lookup"), "table")
+                                    .processValues(OurLookup::new, io.splashdam.streams.kstream.Named.as("lookup"), "table")
                                     .to("out");
                         }),
                 new Case(
@@ -216,7 +216,7 @@ class ProcessorDifferentialTest {
                                         "count")
                                 .connectProcessorAndStateStores("other", "counts")
                                 .addSink("sink", "out", "other"),
-                        b -> new io.splashdam.dsl.Topology()
+                        b -> new io.splashdam.streams.Topology()
                                 .addSource("source", "a", "b")
                                 .addProcessor("count", Ours::new, "source")
                                 .addProcessor("other", Ours::new, "count")

@@ -2,7 +2,7 @@ package io.splashdam.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.serde.ByteSink;
+import io.splashdam.state.ByteSink;
 import io.splashdam.state.serde.Serde;
 import io.splashdam.state.serde.Serdes;
 import java.nio.ByteBuffer;

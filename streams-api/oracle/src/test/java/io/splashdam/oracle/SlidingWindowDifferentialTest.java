@@ -36,16 +36,16 @@ class SlidingWindowDifferentialTest {
                         .to("out"),
                 b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
                         .groupByKey()
-                        .windowedBy(io.splashdam.time.SlidingWindows.ofTimeDifferenceAndGrace(
+                        .windowedBy(io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceAndGrace(
                                 ofMillis(differenceMs), ofMillis(graceMs)))
                         .emitStrategy(
                                 isOnClose
-                                        ? io.splashdam.time.EmitStrategy.onWindowClose()
-                                        : io.splashdam.time.EmitStrategy.onWindowUpdate())
+                                        ? io.splashdam.streams.kstream.EmitStrategy.onWindowClose()
+                                        : io.splashdam.streams.kstream.EmitStrategy.onWindowUpdate())
                         .aggregate(
                                 () -> "",
                                 (k, v, a) -> a + v.charAt(0),
-                                io.splashdam.dsl.Materialized.<String, String, Object>with(
+                                io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
                                                 io.splashdam.state.serde.Serdes.String(),
                                                 io.splashdam.state.serde.Serdes.String())
                                         .withRetention(ofMillis(2 * differenceMs + 3_600_000)))
@@ -70,7 +70,7 @@ class SlidingWindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.SlidingWindows.ofTimeDifferenceWithNoGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceWithNoGrace(
                                                 ofMillis(200)))
                                         .count()
                                         .toStream()

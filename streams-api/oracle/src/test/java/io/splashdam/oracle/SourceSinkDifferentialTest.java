@@ -22,9 +22,9 @@ class SourceSinkDifferentialTest {
         }
     }
 
-    private static final class Ours0 implements io.splashdam.dsl.TopicNameExtractor<String, String> {
+    private static final class Ours0 implements io.splashdam.streams.processor.TopicNameExtractor<String, String> {
         @Override
-        public String extract(String key, String value, io.splashdam.dsl.RecordContext context) {
+        public String extract(String key, String value, io.splashdam.streams.processor.RecordContext context) {
             return "out-" + value.charAt(0) + (context.timestamp() + context.offset()) % 2 + context.topic();
         }
 
@@ -78,7 +78,7 @@ class SourceSinkDifferentialTest {
                         b -> {
                             b.<String, String>stream(
                                             "in",
-                                            io.splashdam.dsl.Consumed.<String, String>with((record, time) ->
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with((record, time) ->
                                                     record.value() == null
                                                             ? time
                                                             : record.timestamp() % 7 == 0
@@ -101,7 +101,7 @@ class SourceSinkDifferentialTest {
                         b -> {
                             b.<String, String>stream(
                                             "in",
-                                            io.splashdam.dsl.Consumed.<String, String>with((record, time) ->
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with((record, time) ->
                                                     record.offset() % 3 == 0 ? time + 1000 : record.timestamp()))
                                     .to("out");
                         }),
@@ -128,7 +128,7 @@ class SourceSinkDifferentialTest {
                         b -> {
                             var t = b.<String, String>table(
                                     "right",
-                                    io.splashdam.dsl.Consumed.<String, String>with((record, time) -> record.value()
+                                    io.splashdam.streams.kstream.Consumed.<String, String>with((record, time) -> record.value()
                                                     == null
                                             ? time
                                             : record.timestamp() % 7 == 0
@@ -136,7 +136,7 @@ class SourceSinkDifferentialTest {
                                                     : record.timestamp() - ((String) record.value()).length() * 10L));
                             b.<String, String>stream(
                                             "left",
-                                            io.splashdam.dsl.Consumed.<String, String>with(
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with(
                                                     (record, time) -> record.timestamp() + 50))
                                     .join(t, (l, r) -> l + "+" + r)
                                     .to("out");
@@ -165,7 +165,7 @@ class SourceSinkDifferentialTest {
                         b -> {
                             b.<String, String>stream(
                                             "in",
-                                            io.splashdam.dsl.Consumed.<String, String>with((record, time) ->
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with((record, time) ->
                                                     record.value() == null
                                                             ? time
                                                             : record.timestamp() % 7 == 0
@@ -173,7 +173,7 @@ class SourceSinkDifferentialTest {
                                                                     : record.timestamp()
                                                                             - ((String) record.value()).length() * 10L))
                                     .groupByKey()
-                                    .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                             java.time.Duration.ofMillis(100), java.time.Duration.ofMillis(50)))
                                     .count()
                                     .toStream((w, n) -> w.key() + w.window().start())
@@ -193,8 +193,8 @@ class SourceSinkDifferentialTest {
                         b -> {
                             b.<String, String>stream(
                                             "in",
-                                            io.splashdam.dsl.Consumed.<String, String>with(
-                                                    new io.splashdam.dsl.FailOnInvalidTimestamp()))
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with(
+                                                    new io.splashdam.streams.processor.FailOnInvalidTimestamp()))
                                     .mapValues(v -> "<" + v)
                                     .to("out");
                         }),
@@ -212,8 +212,8 @@ class SourceSinkDifferentialTest {
                         b -> {
                             b.<String, String>stream(
                                             "in",
-                                            io.splashdam.dsl.Consumed.<String, String>with(
-                                                    new io.splashdam.dsl.LogAndSkipOnInvalidTimestamp()))
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with(
+                                                    new io.splashdam.streams.processor.LogAndSkipOnInvalidTimestamp()))
                                     .mapValues(v -> "<" + v)
                                     .to("out");
                         }),
@@ -231,8 +231,8 @@ class SourceSinkDifferentialTest {
                         b -> {
                             b.<String, String>stream(
                                             "in",
-                                            io.splashdam.dsl.Consumed.<String, String>with(
-                                                    new io.splashdam.dsl.UsePartitionTimeOnInvalidTimestamp()))
+                                            io.splashdam.streams.kstream.Consumed.<String, String>with(
+                                                    new io.splashdam.streams.processor.UsePartitionTimeOnInvalidTimestamp()))
                                     .mapValues(v -> "<" + v)
                                     .to("out");
                         }),
@@ -250,7 +250,7 @@ class SourceSinkDifferentialTest {
                         },
                         b -> {
                             var first = b.<String, String>stream("in").mapValues(v -> "1" + v);
-                            var second = b.<String, String>stream("in", io.splashdam.dsl.Consumed.as("again"))
+                            var second = b.<String, String>stream("in", io.splashdam.streams.kstream.Consumed.as("again"))
                                     .filter((k, v) -> v != null);
                             b.<String, String>stream("in")
                                     .selectKey((k, v) -> v)
@@ -321,7 +321,7 @@ class SourceSinkDifferentialTest {
                         },
                         b -> {
                             b.<String, String>stream("in")
-                                    .repartition(io.splashdam.dsl.Repartitioned.<String, String>as("mine")
+                                    .repartition(io.splashdam.streams.kstream.Repartitioned.<String, String>as("mine")
                                             .withStreamPartitioner((topic, k, v, n) -> v == null
                                                     ? java.util.Optional.empty()
                                                     : java.util.Optional.of(
@@ -330,7 +330,7 @@ class SourceSinkDifferentialTest {
                                                                     : java.util.Set.of(0))))
                                     .to(
                                             "out",
-                                            io.splashdam.dsl.Produced.<String, String>streamPartitioner(
+                                            io.splashdam.streams.kstream.Produced.<String, String>streamPartitioner(
                                                     (topic, k, v, n) -> java.util.Optional.of(
                                                             v != null && v.startsWith("b")
                                                                     ? java.util.Set.of()

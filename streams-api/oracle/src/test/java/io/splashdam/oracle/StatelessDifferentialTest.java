@@ -34,7 +34,7 @@ class StatelessDifferentialTest {
                         b -> b.<String, String>stream("in")
                                 .filter((k, v) -> v != null)
                                 .flatMapValues(v -> List.of(v.split(" ")))
-                                .map((k, v) -> io.splashdam.stores.KeyValue.pair(v, k))
+                                .map((k, v) -> io.splashdam.streams.KeyValue.pair(v, k))
                                 .selectKey((k, v) -> k + v)
                                 .to("out")),
                 Case.of(
@@ -82,14 +82,14 @@ class StatelessDifferentialTest {
                             var parts = b.<String, String>stream("in")
                                     .filter((k, v) -> v != null)
                                     .flatMapValues(v -> List.of(v.split(" ")))
-                                    .split(io.splashdam.dsl.Named.as("by-"))
-                                    .branch((k, v) -> v.startsWith("a"), io.splashdam.dsl.Branched.as("a"))
+                                    .split(io.splashdam.streams.kstream.Named.as("by-"))
+                                    .branch((k, v) -> v.startsWith("a"), io.splashdam.streams.kstream.Branched.as("a"))
                                     .branch(
                                             (k, v) -> v.startsWith("b"),
-                                            io.splashdam.dsl.Branched.withConsumer(s -> s.to("b")))
+                                            io.splashdam.streams.kstream.Branched.withConsumer(s -> s.to("b")))
                                     .branch(
                                             (k, v) -> v.startsWith("c"),
-                                            io.splashdam.dsl.Branched.withFunction(s -> s.mapValues(v -> v + "?"), "c"))
+                                            io.splashdam.streams.kstream.Branched.withFunction(s -> s.mapValues(v -> v + "?"), "c"))
                                     .defaultBranch();
                             parts.get("by-a")
                                     .merge(parts.get("by-0"))
@@ -114,7 +114,7 @@ class StatelessDifferentialTest {
                             var in = b.<String, String>stream("in").peek((k, v) -> {});
                             in.foreach((k, v) -> {});
                             in.filter((k, v) -> false)
-                                    .print(io.splashdam.dsl.Printed.<String, String>toSysOut()
+                                    .print(io.splashdam.streams.kstream.Printed.<String, String>toSysOut()
                                             .withLabel("x"));
                             var parts = in.split()
                                     .branch((k, v) -> k == null)
@@ -144,8 +144,8 @@ class StatelessDifferentialTest {
                                 .toStream()
                                 .to("out"),
                         b -> b.<String, String>stream("in")
-                                .map((k, v) -> io.splashdam.stores.KeyValue.pair("x" + k, v))
-                                .repartition(io.splashdam.dsl.Repartitioned.as("again"))
+                                .map((k, v) -> io.splashdam.streams.KeyValue.pair("x" + k, v))
+                                .repartition(io.splashdam.streams.kstream.Repartitioned.as("again"))
                                 .groupByKey()
                                 .reduce((x, y) -> y + x.length())
                                 .toStream()

@@ -35,7 +35,7 @@ class StreamJoinDifferentialTest {
                 b -> {
                     var left = b.<String, String>stream("left", WindowDifferentialTest.ours());
                     var right = b.<String, String>stream("right", WindowDifferentialTest.ours());
-                    var windows = io.splashdam.time.JoinWindows.ofTimeDifferenceAndGrace(
+                    var windows = io.splashdam.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(
                                     ofMillis(Math.max(beforeMs, afterMs)), ofMillis(graceMs))
                             .before(ofMillis(beforeMs))
                             .after(ofMillis(afterMs));
@@ -79,9 +79,9 @@ class StreamJoinDifferentialTest {
                                             s.join(
                                                             s,
                                                             (l, r) -> l + "+" + r,
-                                                            io.splashdam.time.JoinWindows.ofTimeDifferenceWithNoGrace(
+                                                            io.splashdam.streams.kstream.JoinWindows.ofTimeDifferenceWithNoGrace(
                                                                     ofMillis(50)),
-                                                            io.splashdam.dsl.StreamJoined.<String, String, String>as(
+                                                            io.splashdam.streams.kstream.StreamJoined.<String, String, String>as(
                                                                             "stored")
                                                                     .withName("joined"))
                                                     .to("out");

@@ -30,13 +30,13 @@ class SuppressDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                         ofMillis(100), ofMillis(60))
                                                 .advanceBy(ofMillis(50)))
                                         .count()
                                         .filter((k, n) -> n % 4 != 1)
-                                        .suppress(io.splashdam.dsl.Suppressed.untilWindowCloses(
-                                                io.splashdam.dsl.Suppressed.BufferConfig.unbounded()))
+                                        .suppress(io.splashdam.streams.kstream.Suppressed.untilWindowCloses(
+                                                io.splashdam.streams.kstream.Suppressed.BufferConfig.unbounded()))
                                         .toStream()
                                         .to("out")),
                         Case.of(
@@ -55,11 +55,11 @@ class SuppressDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                                 ofMillis(90), ofMillis(30)))
                                         .count()
-                                        .suppress(io.splashdam.dsl.Suppressed.untilWindowCloses(
-                                                        io.splashdam.dsl.Suppressed.BufferConfig.unbounded())
+                                        .suppress(io.splashdam.streams.kstream.Suppressed.untilWindowCloses(
+                                                        io.splashdam.streams.kstream.Suppressed.BufferConfig.unbounded())
                                                 .withName("final"))
                                         .toStream()
                                         .to("out")),
@@ -74,9 +74,9 @@ class SuppressDifferentialTest {
                                         .toStream()
                                         .to("out"),
                                 b -> b.<String, String>table("in")
-                                        .suppress(io.splashdam.dsl.Suppressed.untilTimeLimit(
-                                                ofMillis(120), io.splashdam.dsl.Suppressed.BufferConfig.maxRecords(3)))
-                                        .groupBy((k, v) -> io.splashdam.stores.KeyValue.pair(v.substring(0, 1), v))
+                                        .suppress(io.splashdam.streams.kstream.Suppressed.untilTimeLimit(
+                                                ofMillis(120), io.splashdam.streams.kstream.Suppressed.BufferConfig.maxRecords(3)))
+                                        .groupBy((k, v) -> io.splashdam.streams.KeyValue.pair(v.substring(0, 1), v))
                                         .aggregate(() -> "", (k, v, a) -> a + "+" + v, (k, v, a) -> a + "-" + v)
                                         .toStream()
                                         .to("out")))

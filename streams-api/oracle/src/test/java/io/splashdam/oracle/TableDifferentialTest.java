@@ -1,7 +1,7 @@
 package io.splashdam.oracle;
 
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValue;
+import io.splashdam.streams.KeyValue;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,7 +47,7 @@ class TableDifferentialTest {
                 Case.of(
                         "table, kept",
                         b -> b.table("in", as("kept")).toStream().to("out"),
-                        b -> b.table("in", io.splashdam.dsl.Materialized.as("kept"))
+                        b -> b.table("in", io.splashdam.streams.kstream.Materialized.as("kept"))
                                 .toStream()
                                 .to("out")),
                 Case.of(
@@ -77,11 +77,11 @@ class TableDifferentialTest {
                                 .toStream()
                                 .to("out"),
                         b -> b.<String, String>table("in")
-                                .filter((k, v) -> v.startsWith("a"), io.splashdam.dsl.Materialized.as("f"))
-                                .mapValues(v -> v + "!", io.splashdam.dsl.Materialized.as("m"))
+                                .filter((k, v) -> v.startsWith("a"), io.splashdam.streams.kstream.Materialized.as("f"))
+                                .mapValues(v -> v + "!", io.splashdam.streams.kstream.Materialized.as("m"))
                                 .filter(
                                         (k, v) -> v.length() > 3,
-                                        io.splashdam.dsl.Materialized.with(Serdes.String(), Serdes.String()))
+                                        io.splashdam.streams.kstream.Materialized.with(Serdes.String(), Serdes.String()))
                                 .toStream()
                                 .to("out")),
                 Case.of(
@@ -110,7 +110,7 @@ class TableDifferentialTest {
                             grouped.aggregate(
                                             () -> 0L,
                                             (k, v, sum) -> v.startsWith("c") ? null : sum + v.length(),
-                                            io.splashdam.dsl.Materialized.with(Serdes.String(), Serdes.Long()))
+                                            io.splashdam.streams.kstream.Materialized.with(Serdes.String(), Serdes.Long()))
                                     .toStream()
                                     .to("sums");
                         }),
@@ -166,7 +166,7 @@ class TableDifferentialTest {
                                     .mapValues(v -> number(v))
                                     .groupBy(
                                             (k, v) -> KeyValue.pair("g" + v % 3, v),
-                                            io.splashdam.dsl.Grouped.with(Serdes.String(), Serdes.Long()));
+                                            io.splashdam.streams.kstream.Grouped.with(Serdes.String(), Serdes.Long()));
                             lengths.reduce(Long::sum, (sum, v) -> sum - v)
                                     .toStream()
                                     .to("out");
@@ -174,7 +174,7 @@ class TableDifferentialTest {
                                             () -> 100L,
                                             (k, v, s) -> s + v,
                                             (k, v, s) -> s - v < 90 ? null : s - v,
-                                            io.splashdam.dsl.Materialized.with(Serdes.String(), Serdes.Long()))
+                                            io.splashdam.streams.kstream.Materialized.with(Serdes.String(), Serdes.Long()))
                                     .toStream()
                                     .to("other");
                         }),
@@ -194,8 +194,8 @@ class TableDifferentialTest {
                                 .count()
                                 .groupBy(
                                         (k, n) -> KeyValue.pair("n" + n % 4, n),
-                                        io.splashdam.dsl.Grouped.with("again", Serdes.String(), Serdes.Long()))
-                                .count(io.splashdam.dsl.Named.as("tally"), io.splashdam.dsl.Materialized.as("tallies"))
+                                        io.splashdam.streams.kstream.Grouped.with("again", Serdes.String(), Serdes.Long()))
+                                .count(io.splashdam.streams.kstream.Named.as("tally"), io.splashdam.streams.kstream.Materialized.as("tallies"))
                                 .toStream()
                                 .to("out")),
                 Case.of(
@@ -238,7 +238,7 @@ class TableDifferentialTest {
                                     .groupByKey();
                             left.<String>cogroup((k, v, a) -> a.length() > 30 ? null : a + v)
                                     .cogroup(right, (k, v, a) -> v.startsWith("b") ? null : v + a)
-                                    .aggregate(() -> "0", io.splashdam.dsl.Materialized.as("both"))
+                                    .aggregate(() -> "0", io.splashdam.streams.kstream.Materialized.as("both"))
                                     .toStream()
                                     .to("out");
                         }));

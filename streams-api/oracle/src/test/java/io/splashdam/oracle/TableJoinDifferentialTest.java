@@ -36,9 +36,9 @@ class TableJoinDifferentialTest {
                 b -> {
                     var left = b.<String, String>table("left");
                     var right = b.<String, String>table("right").mapValues(v -> "<" + v + ">");
-                    var stored = io.splashdam.dsl.Materialized.<String, String, Object>as("joined")
+                    var stored = io.splashdam.streams.kstream.Materialized.<String, String, Object>as("joined")
                             .withValueSerde(io.splashdam.state.serde.Serdes.String());
-                    io.splashdam.dsl.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
+                    io.splashdam.streams.kstream.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
                     var joined = switch (kind) {
                         case "inner" -> isStored ? left.join(right, join, stored) : left.join(right, join);
                         case "left" -> isStored ? left.leftJoin(right, join, stored) : left.leftJoin(right, join);
@@ -85,7 +85,7 @@ class TableJoinDifferentialTest {
                                         .leftJoin(
                                                 b.<String, String>table("users").mapValues((k, v) -> k + "/" + v),
                                                 (k, l, r) -> k + l + "+" + r,
-                                                io.splashdam.dsl.Joined.as("enriched"))
+                                                io.splashdam.streams.kstream.Joined.as("enriched"))
                                         .to("out")),
                         Case.of(
                                 "stream with its own count",

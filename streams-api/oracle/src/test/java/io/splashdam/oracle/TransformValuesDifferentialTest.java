@@ -1,8 +1,8 @@
 package io.splashdam.oracle;
 
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValueStore;
-import io.splashdam.stores.Stores;
+import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.Stores;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,12 +40,12 @@ class TransformValuesDifferentialTest {
     }
 
     /** The same for Splashdam. */
-    static final class Ours implements io.splashdam.dsl.ValueTransformerWithKey<String, String, String> {
-        private io.splashdam.dsl.ProcessorContext context;
+    static final class Ours implements io.splashdam.streams.kstream.ValueTransformerWithKey<String, String, String> {
+        private io.splashdam.streams.processor.ProcessorContext context;
         private KeyValueStore<String, Long> counts;
 
         @Override
-        public void init(io.splashdam.dsl.ProcessorContext given) {
+        public void init(io.splashdam.streams.processor.ProcessorContext given) {
             context = given;
             counts = given.getStateStore("changes");
         }
@@ -78,9 +78,9 @@ class TransformValuesDifferentialTest {
     }
 
     /** The same for Splashdam. */
-    static final class OurSuffix implements io.splashdam.dsl.ValueTransformerWithKey<String, String, String> {
+    static final class OurSuffix implements io.splashdam.streams.kstream.ValueTransformerWithKey<String, String, String> {
         @Override
-        public void init(io.splashdam.dsl.ProcessorContext context) {}
+        public void init(io.splashdam.streams.processor.ProcessorContext context) {}
 
         @Override
         public String transform(String key, String value) {
@@ -96,7 +96,7 @@ class TransformValuesDifferentialTest {
                 org.apache.kafka.streams.state.Stores.inMemoryKeyValueStore("changes"), STRING, LONG));
     }
 
-    private static io.splashdam.dsl.StreamsBuilder withChanges(io.splashdam.dsl.StreamsBuilder b) {
+    private static io.splashdam.streams.StreamsBuilder withChanges(io.splashdam.streams.StreamsBuilder b) {
         return b.addStateStore(
                 Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("changes"), Serdes.String(), Serdes.Long()));
     }
@@ -137,8 +137,8 @@ class TransformValuesDifferentialTest {
                                 .<String, String>table("in")
                                 .transformValues(
                                         Ours::new,
-                                        io.splashdam.dsl.Materialized.as("kept"),
-                                        io.splashdam.dsl.Named.as("t"),
+                                        io.splashdam.streams.kstream.Materialized.as("kept"),
+                                        io.splashdam.streams.kstream.Named.as("t"),
                                         "changes")
                                 .filter((k, v) -> v.length() % 2 == 0)
                                 .toStream()
@@ -163,9 +163,9 @@ class TransformValuesDifferentialTest {
                                     var made = b.<String, String>table("in")
                                             .transformValues(
                                                     OurSuffix::new,
-                                                    io.splashdam.dsl.Materialized.with(
+                                                    io.splashdam.streams.kstream.Materialized.with(
                                                             Serdes.String(), Serdes.String()));
-                                    made.groupBy((k, v) -> io.splashdam.stores.KeyValue.pair(v.substring(0, 1), v))
+                                    made.groupBy((k, v) -> io.splashdam.streams.KeyValue.pair(v.substring(0, 1), v))
                                             .count()
                                             .toStream()
                                             .mapValues(String::valueOf)

@@ -1,11 +1,11 @@
 package io.splashdam.oracle;
 
-import io.splashdam.processor.ContextualProcessor;
-import io.splashdam.processor.Record;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.Stores;
-import io.splashdam.stores.VersionedKeyValueStore;
-import io.splashdam.stores.VersionedRecord;
+import io.splashdam.streams.processor.api.ContextualProcessor;
+import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.state.Stores;
+import io.splashdam.streams.state.VersionedKeyValueStore;
+import io.splashdam.streams.state.VersionedRecord;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;

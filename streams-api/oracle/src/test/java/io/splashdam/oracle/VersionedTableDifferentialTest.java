@@ -1,9 +1,9 @@
 package io.splashdam.oracle;
 
-import io.splashdam.dsl.Materialized;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.stores.KeyValue;
-import io.splashdam.stores.Stores;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.Stores;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Bytes;
@@ -70,7 +70,7 @@ class VersionedTableDifferentialTest {
                     var left = b.<String, String>table("left", isLeftVersioned ? ours("l") : Materialized.as("l"));
                     var right = b.<String, String>table("right", isRightVersioned ? ours("r") : Materialized.as("r"))
                             .mapValues(v -> "<" + v + ">");
-                    io.splashdam.dsl.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
+                    io.splashdam.streams.kstream.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
                     var kept = VersionedTableDifferentialTest.<String>ours("j").withValueSerde(Serdes.String());
                     var joined = switch (kind) {
                         case "inner" -> isKept ? left.join(right, join, kept) : left.join(right, join);
@@ -100,7 +100,7 @@ class VersionedTableDifferentialTest {
                 b -> {
                     var left = b.<String, String>table("left", ours("l"));
                     var right = b.<String, String>table("right", ours("r"));
-                    io.splashdam.dsl.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
+                    io.splashdam.streams.kstream.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
                     var joined = isLeft
                             ? left.leftJoin(right, v -> "k" + v.length() % 4, join)
                             : left.join(right, v -> "k" + v.length() % 4, join);
@@ -124,7 +124,7 @@ class VersionedTableDifferentialTest {
                 b -> {
                     var users = b.<String, String>table("users", ours("v"));
                     var clicks = b.<String, String>stream("clicks").filter((k, v) -> k != null);
-                    var how = io.splashdam.dsl.Joined.<String, String, String>as("held")
+                    var how = io.splashdam.streams.kstream.Joined.<String, String, String>as("held")
                             .withGracePeriod(grace);
                     var joined = isLeft
                             ? clicks.leftJoin(users, (l, r) -> l + "+" + r, how)

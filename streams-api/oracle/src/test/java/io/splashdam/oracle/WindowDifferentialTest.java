@@ -30,7 +30,7 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.TimeWindows.ofSizeWithNoGrace(ofMillis(100)))
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeWithNoGrace(ofMillis(100)))
                                         .count()
                                         .toStream()
                                         .to("out")),
@@ -51,13 +51,13 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                         ofMillis(100), ofMillis(70))
                                                 .advanceBy(ofMillis(30)))
                                         .aggregate(
                                                 () -> "",
                                                 (k, v, a) -> a.length() > 12 ? null : a + v,
-                                                io.splashdam.dsl.Materialized.with(
+                                                io.splashdam.streams.kstream.Materialized.with(
                                                         io.splashdam.state.serde.Serdes.String(),
                                                         io.splashdam.state.serde.Serdes.String()))
                                         .toStream()
@@ -78,14 +78,14 @@ class WindowDifferentialTest {
                                                         org.apache.kafka.common.serialization.Serdes.Long())),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.UnlimitedWindows.of()
+                                        .windowedBy(io.splashdam.streams.kstream.UnlimitedWindows.of()
                                                 .startOn(java.time.Instant.ofEpochMilli(1_001_000)))
                                         .count()
                                         .toStream()
                                         .selectKey((k, v) -> k.toString())
                                         .to(
                                                 "out",
-                                                io.splashdam.dsl.Produced.with(
+                                                io.splashdam.streams.kstream.Produced.with(
                                                         io.splashdam.state.serde.Serdes.String(),
                                                         io.splashdam.state.serde.Serdes.Long()))),
                         onClose("tumbling on close", 100, 100, 0),
@@ -110,10 +110,10 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                                 ofMillis(90), ofMillis(40)))
-                                        .emitStrategy(io.splashdam.time.EmitStrategy.onWindowClose())
-                                        .count(io.splashdam.dsl.Materialized.<String, Long, Object>with(
+                                        .emitStrategy(io.splashdam.streams.kstream.EmitStrategy.onWindowClose())
+                                        .count(io.splashdam.streams.kstream.Materialized.<String, Long, Object>with(
                                                         io.splashdam.state.serde.Serdes.String(),
                                                         io.splashdam.state.serde.Serdes.Long())
                                                 .withRetention(LONG))
@@ -139,14 +139,14 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.TimeWindows.ofSizeWithNoGrace(ofMillis(150)))
-                                        .count(io.splashdam.dsl.Materialized.with(
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeWithNoGrace(ofMillis(150)))
+                                        .count(io.splashdam.streams.kstream.Materialized.with(
                                                 io.splashdam.state.serde.Serdes.String(),
                                                 io.splashdam.state.serde.Serdes.Long()))
                                         .filter((k, n) -> n % 3 > 0)
                                         .groupBy(
-                                                (k, n) -> io.splashdam.stores.KeyValue.pair(k.key(), n),
-                                                io.splashdam.dsl.Grouped.with(
+                                                (k, n) -> io.splashdam.streams.KeyValue.pair(k.key(), n),
+                                                io.splashdam.streams.kstream.Grouped.with(
                                                         io.splashdam.state.serde.Serdes.String(),
                                                         io.splashdam.state.serde.Serdes.Long()))
                                         .aggregate(() -> "", (k, n, a) -> a + "+" + n, (k, n, a) -> a + "-" + n)
@@ -207,27 +207,27 @@ class WindowDifferentialTest {
                                             .groupByKey();
                                     var right = b.<String, String>stream("right", ours())
                                             .groupByKey();
-                                    var w = io.splashdam.time.TimeWindows.ofSizeAndGrace(ofMillis(200), ofMillis(20));
+                                    var w = io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(ofMillis(200), ofMillis(20));
                                     left.windowedBy(w)
-                                            .count(io.splashdam.dsl.Materialized.<String, Long, Object>with(null, null)
+                                            .count(io.splashdam.streams.kstream.Materialized.<String, Long, Object>with(null, null)
                                                     .withRetention(LONG))
                                             .outerJoin(
                                                     right.windowedBy(w)
                                                             .count(
-                                                                    io.splashdam.dsl.Materialized
+                                                                    io.splashdam.streams.kstream.Materialized
                                                                             .<String, Long, Object>with(null, null)
                                                                             .withRetention(LONG)),
                                                     (l, r) -> l + "/" + r)
                                             .toStream()
                                             .to("windows");
-                                    var s = io.splashdam.time.SessionWindows.ofInactivityGapWithNoGrace(ofMillis(50));
+                                    var s = io.splashdam.streams.kstream.SessionWindows.ofInactivityGapWithNoGrace(ofMillis(50));
                                     left.windowedBy(s)
-                                            .count(io.splashdam.dsl.Materialized.<String, Long, Object>with(null, null)
+                                            .count(io.splashdam.streams.kstream.Materialized.<String, Long, Object>with(null, null)
                                                     .withRetention(LONG))
                                             .leftJoin(
                                                     right.windowedBy(s)
                                                             .count(
-                                                                    io.splashdam.dsl.Materialized
+                                                                    io.splashdam.streams.kstream.Materialized
                                                                             .<String, Long, Object>with(null, null)
                                                                             .withRetention(LONG)),
                                                     (l, r) -> l + "/" + r)
@@ -246,7 +246,7 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                                 ofMillis(120), ofMillis(60)))
                                         .count()
                                         .toStream()
@@ -265,9 +265,9 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapWithNoGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapWithNoGrace(
                                                 ofMillis(150)))
-                                        .reduce((a, v) -> a + "," + v, io.splashdam.dsl.Materialized.as("r"))
+                                        .reduce((a, v) -> a + "," + v, io.splashdam.streams.kstream.Materialized.as("r"))
                                         .toStream()
                                         .to("out")),
                         Case.of(
@@ -288,13 +288,13 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapAndGrace(
+                                        .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                                 ofMillis(80), ofMillis(300)))
                                         .aggregate(
                                                 () -> "i",
                                                 (k, v, a) -> a + v,
                                                 (k, a, o) -> a + "|" + o,
-                                                io.splashdam.dsl.Materialized.with(
+                                                io.splashdam.streams.kstream.Materialized.with(
                                                         io.splashdam.state.serde.Serdes.String(),
                                                         io.splashdam.state.serde.Serdes.String()))
                                         .toStream()
@@ -329,12 +329,12 @@ class WindowDifferentialTest {
                         .to("out"),
                 b -> b.<String, String>stream("in", ours())
                         .groupByKey()
-                        .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(ofMillis(sizeMs), ofMillis(graceMs))
+                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(ofMillis(sizeMs), ofMillis(graceMs))
                                 .advanceBy(ofMillis(advanceMs)))
-                        .emitStrategy(io.splashdam.time.EmitStrategy.onWindowClose())
+                        .emitStrategy(io.splashdam.streams.kstream.EmitStrategy.onWindowClose())
                         .reduce(
                                 (a, v) -> v == null ? a : a + v,
-                                io.splashdam.dsl.Materialized.<String, String, Object>with(
+                                io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
                                                 io.splashdam.state.serde.Serdes.String(),
                                                 io.splashdam.state.serde.Serdes.String())
                                         .withRetention(LONG))
@@ -348,8 +348,8 @@ class WindowDifferentialTest {
                 org.apache.kafka.common.serialization.Serdes.String());
     }
 
-    static io.splashdam.dsl.Consumed<String, String> ours() {
-        return io.splashdam.dsl.Consumed.with(
+    static io.splashdam.streams.kstream.Consumed<String, String> ours() {
+        return io.splashdam.streams.kstream.Consumed.with(
                 io.splashdam.state.serde.Serdes.String(), io.splashdam.state.serde.Serdes.String());
     }
 
@@ -377,15 +377,15 @@ class WindowDifferentialTest {
                                 .filter((k, v) -> v != null)
                                 .groupBy(
                                         (k, v) -> v.substring(0, 1),
-                                        new io.splashdam.dsl.Grouped<>(
-                                                io.splashdam.dsl.Named.as("by-letter"),
+                                        new io.splashdam.streams.kstream.Grouped<>(
+                                                io.splashdam.streams.kstream.Named.as("by-letter"),
                                                 io.splashdam.state.serde.Serdes.String(),
                                                 io.splashdam.state.serde.Serdes.String()))
-                                .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(ofMillis(200), ofMillis(50)))
+                                .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(ofMillis(200), ofMillis(50)))
                                 .reduce(
                                         (a, v) -> a + v,
-                                        io.splashdam.dsl.Named.as("reduce"),
-                                        io.splashdam.dsl.Materialized.as("reduced"))
+                                        io.splashdam.streams.kstream.Named.as("reduce"),
+                                        io.splashdam.streams.kstream.Materialized.as("reduced"))
                                 .toStream()
                                 .to("out"))
                 .with(SPREAD));

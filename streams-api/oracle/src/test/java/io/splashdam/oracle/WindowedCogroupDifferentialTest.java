@@ -39,11 +39,11 @@ class WindowedCogroupDifferentialTest {
                             var c = b.<String, String>stream("c").groupByKey();
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                             java.time.Duration.ofMillis(100), java.time.Duration.ofMillis(60)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.dsl.Materialized.<String, String, Object>with(
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
                                                             null, io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -91,20 +91,20 @@ class WindowedCogroupDifferentialTest {
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-a"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-a"));
                             var c = b.<String, String>stream("c")
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-c"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-c"));
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                             java.time.Duration.ofMillis(100), java.time.Duration.ofMillis(60)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.dsl.Named.as("both"),
-                                            io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                            io.splashdam.streams.kstream.Named.as("both"),
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                     .withValueSerde(io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -145,12 +145,12 @@ class WindowedCogroupDifferentialTest {
                             var c = b.<String, String>stream("c").groupByKey();
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                     java.time.Duration.ofMillis(100), java.time.Duration.ofMillis(30))
                                             .advanceBy(java.time.Duration.ofMillis(40)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.dsl.Materialized.<String, String, Object>with(
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
                                                             null, io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -199,21 +199,21 @@ class WindowedCogroupDifferentialTest {
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-a"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-a"));
                             var c = b.<String, String>stream("c")
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-c"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-c"));
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.TimeWindows.ofSizeAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                     java.time.Duration.ofMillis(100), java.time.Duration.ofMillis(30))
                                             .advanceBy(java.time.Duration.ofMillis(40)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.dsl.Named.as("both"),
-                                            io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                            io.splashdam.streams.kstream.Named.as("both"),
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                     .withValueSerde(io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -254,11 +254,11 @@ class WindowedCogroupDifferentialTest {
                             var c = b.<String, String>stream("c").groupByKey();
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.SlidingWindows.ofTimeDifferenceAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceAndGrace(
                                             java.time.Duration.ofMillis(80), java.time.Duration.ofMillis(50)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.dsl.Materialized.<String, String, Object>with(
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
                                                             null, io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -307,20 +307,20 @@ class WindowedCogroupDifferentialTest {
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-a"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-a"));
                             var c = b.<String, String>stream("c")
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-c"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-c"));
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.SlidingWindows.ofTimeDifferenceAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceAndGrace(
                                             java.time.Duration.ofMillis(80), java.time.Duration.ofMillis(50)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.dsl.Named.as("both"),
-                                            io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                            io.splashdam.streams.kstream.Named.as("both"),
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                     .withValueSerde(io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -361,12 +361,12 @@ class WindowedCogroupDifferentialTest {
                             var c = b.<String, String>stream("c").groupByKey();
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                             java.time.Duration.ofMillis(60), java.time.Duration.ofMillis(40)))
                                     .aggregate(
                                             () -> "",
                                             (k, x, y) -> x + "|" + y,
-                                            io.splashdam.dsl.Materialized.<String, String, Object>with(
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
                                                             null, io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
@@ -415,21 +415,21 @@ class WindowedCogroupDifferentialTest {
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-a"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-a"));
                             var c = b.<String, String>stream("c")
                                     .filter((k, v) -> v != null)
                                     .groupBy(
                                             (k, v) -> v.substring(0, 1),
-                                            io.splashdam.dsl.Grouped.<String, String>as("by-c"));
+                                            io.splashdam.streams.kstream.Grouped.<String, String>as("by-c"));
                             a.<String>cogroup((k, v, s) -> s + v)
                                     .cogroup(c, (k, v, s) -> s + "+" + v)
-                                    .windowedBy(io.splashdam.time.SessionWindows.ofInactivityGapAndGrace(
+                                    .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                             java.time.Duration.ofMillis(60), java.time.Duration.ofMillis(40)))
                                     .aggregate(
                                             () -> "",
                                             (k, x, y) -> x + "|" + y,
-                                            io.splashdam.dsl.Named.as("both"),
-                                            io.splashdam.dsl.Materialized.<String, String, Object>as("kept")
+                                            io.splashdam.streams.kstream.Named.as("both"),
+                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
                                                     .withValueSerde(io.splashdam.state.serde.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null

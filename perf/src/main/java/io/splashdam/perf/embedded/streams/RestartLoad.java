@@ -1,7 +1,7 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.AppConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -99,7 +99,7 @@ public final class RestartLoad {
     private long commitMs() {
         Map<String, String> settings = new HashMap<>(applicationSettings);
         settings.put("application.id", "any");
-        return StreamsConfig.parse(settings).commitIntervalMs();
+        return AppConfig.parse(settings).commitIntervalMs();
     }
 
     private Child start(Path own, String how) throws IOException {

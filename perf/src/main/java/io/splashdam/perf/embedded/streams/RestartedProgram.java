@@ -3,15 +3,15 @@ package io.splashdam.perf.embedded.streams;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
 import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.Workload;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
-import io.splashdam.streams.StateRestoreListener;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.task.PartitionHash;
+import io.splashdam.streams.processor.StateRestoreListener;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -41,7 +41,7 @@ final class RestartedProgram {
     private final LocalClient client;
     private final StreamsApp app;
 
-    private RestartedProgram(Splashdam splashdam, StreamsConfig config) {
+    private RestartedProgram(Splashdam splashdam, AppConfig config) {
         this.client = splashdam.client();
         this.app =
                 new StreamsApp(Workload.COUNT.topology(List.of(INPUT), OUTPUT, null), config, Embedded.on(splashdam));
@@ -64,7 +64,7 @@ final class RestartedProgram {
         splashdam.client().createTopicIfAbsent(INPUT, PARTITIONS, Map.of());
         splashdam.client().createTopicIfAbsent(OUTPUT, PARTITIONS, Map.of());
         print("open");
-        var program = new RestartedProgram(splashdam, StreamsConfig.parse(settings));
+        var program = new RestartedProgram(splashdam, AppConfig.parse(settings));
         long keys = Long.parseLong(args[2]);
         if (args[1].equals("first")) {
             program.countKeys(keys);

@@ -8,9 +8,9 @@ import io.splashdam.perf.measure.Pace;
 import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.Workload;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -123,7 +123,7 @@ public final class StreamsLoad implements AutoCloseable {
         List<String> inputs = fill(workload, records);
         String id = "perf-" + workload + "-" + UUID.randomUUID().toString().substring(0, 8);
         String output = output(id);
-        StreamsConfig config = config(id);
+        AppConfig config = config(id);
         try (var app = new StreamsApp(workload.topology(inputs, output, null), config, Embedded.on(splashdam));
                 var check = OutputCheck.ofAll(splashdam.client(), output, workload, records)) {
             double startMs = start(app);
@@ -190,7 +190,7 @@ public final class StreamsLoad implements AutoCloseable {
         String input = id + "-in";
         String output = output(id);
         splashdam.client().createTopic(input, PARTITIONS, Map.of());
-        StreamsConfig config = config(id);
+        AppConfig config = config(id);
         long warmUp = Math.min((long) (WARM_UP_S * rate), records);
         Histogram us = new Histogram(MAX_US, 3);
         try (var app = new StreamsApp(
@@ -244,11 +244,11 @@ public final class StreamsLoad implements AutoCloseable {
         return id + "-out";
     }
 
-    private StreamsConfig config(String id) {
+    private AppConfig config(String id) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("application.id", id);
         all.put("state.dir", stateDirectory.toString());
-        return StreamsConfig.parse(all);
+        return AppConfig.parse(all);
     }
 
     private static double start(StreamsApp app) throws LoadFailure {
@@ -274,7 +274,7 @@ public final class StreamsLoad implements AutoCloseable {
 
     private StreamsFigures figures(
             String name,
-            StreamsConfig config,
+            AppConfig config,
             long records,
             OutputCheck check,
             double startMs,

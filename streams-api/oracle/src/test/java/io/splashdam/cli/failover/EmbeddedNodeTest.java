@@ -7,17 +7,17 @@ import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cli.CommandRun;
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalException;
 import io.splashdam.state.serde.Serdes;
-import io.splashdam.streams.StateRestoreListener;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ class EmbeddedNodeTest {
         node.client().createTopicIfAbsent("sums", 3, Map.of());
         StreamsBuilder builder = new StreamsBuilder();
         SumPrograms.addUp(builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String())), "sums");
-        StreamsConfig config = StreamsConfig.of("sums")
+        AppConfig config = AppConfig.of("sums")
                 .withStateDir(
                         directory.resolve("state-" + node.client().cluster().nodeId()))
                 .withStateFlushIntervalMs(200);

@@ -5,17 +5,17 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
-import io.splashdam.dsl.Consumed;
-import io.splashdam.dsl.Grouped;
-import io.splashdam.dsl.KStream;
-import io.splashdam.dsl.Materialized;
-import io.splashdam.dsl.Produced;
-import io.splashdam.dsl.StreamsBuilder;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.kafka.KafkaCluster;
+import io.splashdam.engine.dsl.KStream;
+import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +66,8 @@ final class SumPrograms {
         return Long.parseLong(line.substring(line.indexOf(' ') + 1));
     }
 
-    private static StreamsConfig config(String id, Path state) {
-        return StreamsConfig.of(id)
+    private static AppConfig config(String id, Path state) {
+        return AppConfig.of(id)
                 .withStateDir(state)
                 .withCommitIntervalMs(300)
                 .withStateFlushIntervalMs(2_000);

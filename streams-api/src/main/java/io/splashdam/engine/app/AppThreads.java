@@ -1,0 +1,510 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.ElectedTasks;
+import io.splashdam.engine.runtime.Election;
+import io.splashdam.engine.runtime.Engine;
+import io.splashdam.engine.runtime.EngineConfig;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.GlobalStores;
+import io.splashdam.engine.runtime.GlobalStreamThread;
+import io.splashdam.engine.runtime.GroupLayout;
+import io.splashdam.engine.runtime.HostTasks;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StandaloneTasks;
+import io.splashdam.engine.runtime.StateDirectory;
+import io.splashdam.engine.runtime.StateUpdater;
+import io.splashdam.engine.runtime.StreamThread;
+import io.splashdam.engine.runtime.TaskPlan;
+import io.splashdam.engine.runtime.ThreadTasks;
+import io.splashdam.engine.stores.SharedStore;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LagInfo;
+import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.TaskMetadata;
+import io.splashdam.streams.ThreadMetadata;
+import io.splashdam.streams.processor.StateRestoreListener;
+import io.splashdam.streams.processor.TaskId;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the threads of an application and what they share: the state directory, the global stores and the log client.
+ *
+ * <p>Guarded by the application's lock. Methods that are marked as thread-safe may be called without it after
+ * {@link #prepare}.
+ */
+public final class AppThreads {
+    private static final Logger log = LoggerFactory.getLogger(AppThreads.class);
+
+    // Replaced by prepare(), which resolves the source topics.
+    private volatile ProcessorTopology topology;
+    private final AppConfig config;
+    private final LogClient logClient;
+    private final StreamThread.Listener listener;
+    private final StateRestoreListener restoreListener;
+    private final String server;
+    private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
+    // One element for each thread, in the same order.
+    private final List<ThreadShare> shares = new ArrayList<>();
+    private @Nullable TaskPlan taskPlan;
+    private @Nullable Members members;
+    private @Nullable Election election;
+    private @Nullable StateDirectory directory;
+    private @Nullable StoreFlushes storeFlushes;
+    private @Nullable EndOfInput endOfInput;
+    private volatile @Nullable AppStores stores;
+    private volatile @Nullable GlobalStores globals;
+    private @Nullable GlobalStreamThread globalStreamThread;
+
+    /** @param server the address at which the stores of this instance can be queried; empty if there is none */
+    public AppThreads(
+            ProcessorTopology topology,
+            AppConfig config,
+            LogClient logClient,
+            StreamThread.Listener listener,
+            StateRestoreListener restoreListener,
+            String server) {
+        this.topology = topology;
+        this.config = config;
+        this.logClient = logClient;
+        this.listener = listener;
+        this.restoreListener = restoreListener;
+        this.server = server;
+    }
+
+    /**
+     * Opens the state directory and creates the repartition topics and the threads, without starting them.
+     *
+     * @throws StartFailure if a topic is missing or another instance is running
+     */
+    public void prepare() {
+        StartChecks.expectNoConnectors(topology);
+        topology = FoundSources.of(
+                topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
+        TaskPlan ready = TaskPlan.of(topology, logClient::partitionCount, exchange());
+        StartChecks.run(topology, config, logClient);
+        taskPlan = ready;
+        RepartitionTopics repartitions =
+                new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings());
+        StateDirectory opened = StateDirectory.open(config.stateDir(), config.applicationId());
+        directory = opened;
+        AppStores openStores = new AppStores(
+                config, opened, new TaskDatabases(topology, config, opened, logClient), restoreListener, this::globals);
+        stores = openStores;
+        opened.deleteStoresOfOtherLog(logClient.logId());
+        if (!topology.globals().isEmpty()) {
+            globalStreamThread = globalThread(openStores);
+        }
+        if (!topology.repartitions().isEmpty()) {
+            opened.checkExchange(exchange());
+        }
+        if (exchange() == Exchange.TOPIC) {
+            repartitions.create(ready);
+        } else {
+            repartitions.expectNone();
+        }
+        if (exchange() == Exchange.TOPIC && logClient.hasGroups()) {
+            Members sharing = new Members(
+                    topology,
+                    ready,
+                    config,
+                    engineConfig("0", config.threads()),
+                    logClient,
+                    opened,
+                    openStores,
+                    server);
+            members = sharing;
+            for (int number = 1; number <= config.threads(); number++) {
+                threads.add(sharing.thread(number, listener));
+            }
+            return;
+        }
+        election = logClient.election(config.applicationId());
+        shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
+        for (ThreadShare share : shares) {
+            threads.add(thread(threads.size() + 1, ready, share, openStores));
+        }
+    }
+
+    private GlobalStreamThread globalThread(AppStores openStores) {
+        GlobalStores stores =
+                new GlobalStores(config.applicationId(), topology, config.serdes(), logClient, openStores);
+        stores.checkTopics();
+        globals = stores;
+        return new GlobalStreamThread(
+                config.applicationId() + "-global-stream-thread",
+                stores,
+                () -> logClient.source(config.guarantee()),
+                InstantSource.system(),
+                listener);
+    }
+
+    private @Nullable GlobalStores globals() {
+        return globals;
+    }
+
+    public Exchange exchange() {
+        Exchange chosen = config.exchange();
+        return chosen == null ? logClient.defaultExchange() : chosen;
+    }
+
+    private StreamThread thread(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
+
+        return new StreamThread(
+                config.applicationId() + "-stream-" + number,
+                () -> threadTasks(number, ready, share, openStores),
+                config.commitIntervalMs(),
+                config.idleCommitIntervalMs(logClient),
+                InstantSource.system(),
+                listener);
+    }
+
+    private ThreadTasks threadTasks(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
+        EngineConfig engineConfig = engineConfig(share.taskGroup(), shares.size());
+        StandaloneTasks tasks = new StandaloneTasks(
+                new Engine(topology, ready, engineConfig, logClient, openStores),
+                logClient.source(config.guarantee()),
+                share.group(),
+                share::has);
+        if (election == null) {
+            return tasks;
+        }
+        // Standby tasks read no input, so the layout needs no partitions.
+        GroupLayout layout = new GroupLayout(topology, ready, config.applicationId(), topic -> 0);
+        StateUpdater stateUpdater = new StateUpdater(
+                config.applicationId() + "-restore-" + number,
+                topology,
+                ready,
+                engineConfig,
+                logClient,
+                openStores,
+                layout,
+                config.stateFlushIntervalMs(),
+                InstantSource.system());
+        // A takeover opens the stores again, which only those on a disk survive.
+        return new ElectedTasks(
+                tasks,
+                election,
+                stateUpdater,
+                config.store() == StoreKind.IN_MEMORY ? Set.of() : share.tasksAmong(layout.stateful()));
+    }
+
+    private EngineConfig engineConfig(String taskGroup, int threadCount) {
+        // A commit contains the buffered output and the flushed cache entries. Each entry is written at most twice, to
+        // the changelog and to the output.
+        long maxShareBytes = logClient.maxTransactionBytes() / 4;
+        return new EngineConfig(
+                config.applicationId(),
+                taskGroup,
+                config.guarantee(),
+                exchange(),
+                config.purgeIntervalMs(),
+                config.serdes(),
+                config.handlers(),
+                config.offsetReset(),
+                Math.min(maxShareBytes, config.maxCacheBytes() / threadCount),
+                Math.min(maxShareBytes, config.maxCommitBytes()));
+    }
+
+    /** Implements {@link StreamsApp#endInput}. Must be called by only one thread. */
+    public boolean endInput(EndOfInput.CatchUp catchUp, Duration timeout) throws InterruptedException {
+        if (endOfInput == null) {
+            endOfInput = new EndOfInput(planned());
+        }
+        return endOfInput.run(threads, catchUp, timeout);
+    }
+
+    /** Creates another thread without starting it. Returns null if the threads are not members of a group. */
+    @Nullable
+    public StreamThread add() {
+        Members sharing = members;
+        if (sharing == null) {
+            return null;
+        }
+        int number = 1;
+        while (isTaken(sharing.name(number))) {
+            number++;
+        }
+        StreamThread added = sharing.thread(number, listener);
+        threads.add(added);
+        return added;
+    }
+
+    private boolean isTaken(String name) {
+        return threads.stream().anyMatch(thread -> thread.name().equals(name));
+    }
+
+    /** Removes a thread that has ended. */
+    public void remove(StreamThread ended) {
+        threads.remove(ended);
+        Members sharing = members;
+        if (sharing != null) {
+            sharing.remove(ended);
+        }
+    }
+
+    public List<StreamThread> threads() {
+        return threads;
+    }
+
+    /** Returns the last known assignment of tasks to instances. Thread-safe. */
+    public Instances instances() {
+        Members sharing = members;
+        GroupLayout layout = sharing != null
+                ? sharing.layout()
+                : new GroupLayout(topology, planned(), config.applicationId(), logClient::partitionCount);
+        return new Instances(
+                topology,
+                layout,
+                sharing != null ? sharing.hosts() : List.of(new HostTasks(server, layout.tasks(), Set.of())));
+    }
+
+    /** Implements {@link KafkaStreams#metadataForLocalThreads}. Thread-safe. */
+    public Set<ThreadMetadata> threadMetadata() {
+        GroupLayout layout = instances().layout();
+        Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(config.applicationId());
+        Set<TaskId> followed = followed();
+        Set<ThreadMetadata> all = new HashSet<>();
+        for (StreamThread thread : threads) {
+            all.add(new ThreadMetadata(
+                    thread.name(),
+                    thread.hasEnded() ? "DEAD" : thread.isRunning() ? "RUNNING" : "STARTING",
+                    tasks(thread.taskIds(), layout, committed),
+                    all.isEmpty() ? tasks(followed, layout, committed) : Set.of()));
+        }
+        return all;
+    }
+
+    /** Returns the tasks that have open stores but do not run: standby tasks and tasks that are being restored. */
+    private Set<TaskId> followed() {
+        Set<TaskId> tasks = new HashSet<>();
+        AppStores open = stores;
+        if (open != null) {
+            open.positions().all().keySet().forEach(part -> tasks.add(part.task()));
+        }
+        threads.forEach(thread -> tasks.removeAll(thread.taskIds()));
+        return tasks;
+    }
+
+    private Set<TaskMetadata> tasks(Set<TaskId> ids, GroupLayout layout, Map<TopicPartition, Long> committed) {
+        Set<TaskMetadata> tasks = new HashSet<>();
+        for (TaskId id : ids) {
+            Set<TopicPartition> inputs = Set.copyOf(layout.inputs(id));
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            Map<TopicPartition, Long> ends = new HashMap<>();
+            for (TopicPartition input : inputs) {
+                offsets.put(input, committed.getOrDefault(input, -1L));
+                ends.put(input, logClient.endOffset(input));
+            }
+            tasks.add(new TaskMetadata(id, inputs, offsets, ends));
+        }
+        return tasks;
+    }
+
+    private TaskPlan planned() {
+        TaskPlan ready = taskPlan;
+        if (ready == null) {
+            throw new IllegalStateException(
+                    "The application has not been started; its stores can be queried once it runs");
+        }
+        return ready;
+    }
+
+    /** Implements {@link KafkaStreams#allLocalStorePartitionLags}. Thread-safe. */
+    public Map<String, Map<Integer, LagInfo>> lags() {
+        Map<String, Map<Integer, LagInfo>> lags = new TreeMap<>();
+        AppStores open = stores;
+        if (open != null) {
+            open.positions().all().forEach((part, position) -> {
+                long end = logClient.endOffset(position.changelog());
+                boolean isRunning = threads.stream().anyMatch(thread -> thread.runs(part.task()));
+                lags.computeIfAbsent(part.store(), any -> new TreeMap<>())
+                        .put(part.task().partition(), new LagInfo(isRunning ? end : position.offset(), end));
+            });
+        }
+        return lags;
+    }
+
+    /** Returns the topology that the application runs. Thread-safe. */
+    public ProcessorTopology topology() {
+        return topology;
+    }
+
+    /** Returns the number of stream threads, including the global thread. */
+    public int count() {
+        return threads.size() + (globalStreamThread == null ? 0 : 1);
+    }
+
+    public void start(boolean isPaused) {
+        if (globalStreamThread != null) {
+            globalStreamThread.start();
+        }
+        pause(isPaused);
+        threads.forEach(StreamThread::start);
+    }
+
+    public void pause(boolean isPaused) {
+        threads.forEach(thread -> thread.pause(isPaused));
+    }
+
+    /** Starts to flush the stores periodically. Only the first call has an effect. */
+    public void startFlushes() {
+        if (storeFlushes != null) {
+            return;
+        }
+        StoreFlushes flushes = new StoreFlushes(config.applicationId(), threads, config.stateFlushIntervalMs());
+        GlobalStores all = globals;
+        if (all != null) {
+            flushes.alsoFlush(all);
+        }
+        storeFlushes = flushes;
+    }
+
+    /** Signals all threads to commit and stop. Thread-safe. */
+    public void close() {
+        threads.forEach(StreamThread::close);
+        if (globalStreamThread != null) {
+            globalStreamThread.close();
+        }
+    }
+
+    /** Waits for all threads to end, and returns false if the deadline passes first. Thread-safe. */
+    public boolean awaitEnd(long deadlineNs) throws InterruptedException {
+        for (StreamThread thread : threads) {
+            if (!thread.awaitEnd(leftMs(deadlineNs))) {
+                return false;
+            }
+        }
+        return globalStreamThread == null || globalStreamThread.awaitEnd(leftMs(deadlineNs));
+    }
+
+    private static long leftMs(long deadlineNs) {
+        return Math.max(0, (deadlineNs - System.nanoTime()) / 1_000_000);
+    }
+
+    /** Releases the shared resources. Must be called only when no thread is running. */
+    public void releaseResources() {
+        if (election != null) {
+            election.close();
+        }
+        GlobalStores all = globals;
+        if (all != null) {
+            all.close();
+        }
+        if (storeFlushes != null) {
+            storeFlushes.close();
+        }
+        if (directory != null) {
+            directory.close();
+        }
+    }
+
+    /** Implements {@link StreamsApp#droppedRecords}. Thread-safe. */
+    public Map<String, Long> droppedRecords() {
+        Map<String, Long> dropped = new TreeMap<>();
+        for (StreamThread thread : threads) {
+            if (!thread.hasTasks()) {
+                // The tasks of this thread have not started yet.
+                continue;
+            }
+            try {
+                thread.droppedCounts().join().forEach((task, count) -> dropped.put(task.toString(), count));
+            } catch (CompletionException e) {
+                log.debug("Cannot read the number of dropped records from {}", thread.name(), e);
+            }
+        }
+        return dropped;
+    }
+
+    /**
+     * Returns the object that runs queries on a store.
+     *
+     * @throws IllegalArgumentException if there is no such store
+     */
+    public StoreOwner owner(String name) {
+        TaskPlan ready = planned();
+        GlobalStores all = globals;
+        SharedStore shared = all == null ? null : all.store(name);
+        if (shared != null) {
+            return new GlobalStoreOwner(shared);
+        }
+        Members sharing = members;
+        if (sharing != null) {
+            for (SubTopology part : topology.subTopologies()) {
+                if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+                    return sharing.owner(name, part.id());
+                }
+            }
+        }
+        for (ThreadShare share : shares) {
+            for (SubTopology part : share.group()) {
+                if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+                    int partitions = ready.partitions().getOrDefault(part.id(), 0);
+                    return new OwnedByThreads(owners(part), name, partitions);
+                }
+            }
+        }
+        throw new IllegalArgumentException("There is no store " + name);
+    }
+
+    /** Runs queries on a global store, which has one partition and can be read by any thread. */
+    private record GlobalStoreOwner(SharedStore store) implements StoreOwner {
+        @Override
+        public int partitions() {
+            return 1;
+        }
+
+        @Override
+        public <R> R ask(int partition, Function<KeyValueStore, R> query) {
+            return store.read(query);
+        }
+    }
+
+    /** Returns the threads that share the partitions of a sub-topology, in the order of their numbers. */
+    private List<StreamThread> owners(SubTopology part) {
+        List<StreamThread> owners = new ArrayList<>();
+        for (int i = 0; i < shares.size(); i++) {
+            if (shares.get(i).group().contains(part)) {
+                owners.add(threads.get(i));
+            }
+        }
+        return owners;
+    }
+
+    private record OwnedByThreads(List<StreamThread> threads, String store, int partitions) implements StoreOwner {
+        @Override
+        public boolean isRestored() {
+            return threads.stream().allMatch(StreamThread::hasTasks);
+        }
+
+        @Override
+        public <R> R ask(int partition, Function<KeyValueStore, R> query) {
+            try {
+                return threads.get(partition % threads.size())
+                        .query(store, partition, query)
+                        .join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+        }
+    }
+}

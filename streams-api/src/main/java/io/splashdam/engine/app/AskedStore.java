@@ -1,0 +1,11 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.state.serde.Serde;
+
+/**
+ * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.StorePage} reads
+ * them. Any thread.
+ *
+ * @param windowSizeMs of a store of windows; else 0
+ */
+public record AskedStore(String name, StoreOwner owner, Serde<?> key, Serde<?> value, long windowSizeMs) {}

@@ -1,0 +1,103 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.GroupLayout;
+import io.splashdam.engine.runtime.HostTasks;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.KeyQueryMetadata;
+import io.splashdam.streams.StreamsMetadata;
+import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.state.HostInfo;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the assignment of tasks to instances with the metadata types of Kafka Streams. Immutable. */
+public record Instances(ProcessorTopology topology, GroupLayout layout, List<HostTasks> hosts) {
+    public List<StreamsMetadata> all() {
+        return hosts.stream().map(this::of).toList();
+    }
+
+    /** Returns the instances that have an active partition of a store. All instances have a global store. */
+    public List<StreamsMetadata> having(String store) {
+        return all().stream()
+                .filter(host -> host.stateStoreNames().contains(store))
+                .toList();
+    }
+
+    private StreamsMetadata of(HostTasks host) {
+        return new StreamsMetadata(
+                info(host.server()),
+                stores(part -> part.isGlobal() || has(host.active(), part.of())),
+                inputs(host.active()),
+                inputs(host.standby()),
+                stores(part -> !part.isGlobal() && has(host.standby(), part.of())));
+    }
+
+    static HostInfo info(String server) {
+        return server.isEmpty() ? HostInfo.unavailable() : HostInfo.buildFromEndpoint(server);
+    }
+
+    private record Part(SubTopology of, boolean isGlobal) {}
+
+    private Set<String> stores(Predicate<Part> wanted) {
+        Set<String> names = new HashSet<>();
+        topology.globals().stream()
+                .map(part -> new Part(part, true))
+                .filter(wanted)
+                .forEach(part -> add(part, names));
+        topology.subTopologies().stream()
+                .map(part -> new Part(part, false))
+                .filter(wanted)
+                .forEach(part -> add(part, names));
+        return names;
+    }
+
+    private static void add(Part part, Set<String> names) {
+        part.of().stores().stream().map(StoreSpec::name).forEach(names::add);
+    }
+
+    private static boolean has(Set<TaskId> tasks, SubTopology part) {
+        return tasks.stream().anyMatch(task -> task.subTopology() == part.id());
+    }
+
+    private Set<TopicPartition> inputs(Set<TaskId> tasks) {
+        return tasks.stream().map(layout::inputs).flatMap(Collection::stream).collect(Collectors.toSet());
+    }
+
+    /** Returns the sub-topology that owns a store, or null if the store is global or unknown. */
+    @Nullable
+    public SubTopology partOf(String store) {
+        return topology.subTopologies().stream()
+                .filter(part ->
+                        part.stores().stream().anyMatch(each -> each.name().equals(store)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    public int partitions(SubTopology part) {
+        return (int) layout.tasks().stream()
+                .filter(task -> task.subTopology() == part.id())
+                .count();
+    }
+
+    public KeyQueryMetadata of(TaskId task) {
+        return new KeyQueryMetadata(
+                hosts.stream()
+                        .filter(host -> host.active().contains(task))
+                        .map(host -> info(host.server()))
+                        .findFirst()
+                        .orElse(HostInfo.unavailable()),
+                hosts.stream()
+                        .filter(host -> host.standby().contains(task))
+                        .map(host -> info(host.server()))
+                        .collect(Collectors.toSet()),
+                task.partition());
+    }
+}

@@ -1,0 +1,70 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.engine.stores.KeyRanges;
+import io.splashdam.engine.stores.KeyValuePages;
+import io.splashdam.engine.task.PartitionHash;
+import io.splashdam.state.KeyRange;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.state.KeyValueIterator;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the owner of a store, a page at a time, so that no question holds up processing for long. Any thread. */
+public final class QueryableStore<K, V> extends KeyRanges<K, V> {
+    private final StoreOwner owner;
+    private final Serde<K> keySerde;
+    private final Serde<V> valueSerde;
+    private final boolean isPrefixKept;
+
+    public QueryableStore(StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde) {
+        this(owner, keySerde, valueSerde, false);
+    }
+
+    /** @param isPrefixKept true: the serde reads what lies before a value, too */
+    QueryableStore(StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde, boolean isPrefixKept) {
+        super(keySerde);
+        this.isPrefixKept = isPrefixKept;
+        this.owner = owner;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+    }
+
+    @Override
+    public @Nullable V get(K key) {
+        byte[] bytes = bytes(key);
+        int partition = PartitionHash.partition(bytes, 0, bytes.length, owner.partitions());
+        Found found = owner.ask(partition, store -> new Found(store.get(bytes), prefixBytes(store)));
+        return found.value() == null ? null : value(found.value(), found.prefixBytes());
+    }
+
+    private record Found(byte @Nullable [] value, int prefixBytes) {}
+
+    private static int prefixBytes(KeyValueStore store) {
+        return store.spec().layout().prefixBytes();
+    }
+
+    private V value(byte[] stored, int prefix) {
+        int prefixBytes = isPrefixKept ? 0 : prefix;
+        return valueSerde.deserialize(stored, prefixBytes, stored.length - prefixBytes);
+    }
+
+    @Override
+    protected KeyValueIterator<K, V> entries(KeyRange keys) {
+        return new KeyValuePages<>(
+                owner.partitions(),
+                (partition, question) -> owner.has(partition) ? owner.ask(partition, question) : null,
+                keys,
+                keySerde,
+                valueSerde,
+                isPrefixKept);
+    }
+
+    @Override
+    public long approximateNumEntries() {
+        long count = 0;
+        for (int partition = 0; partition < owner.partitions(); partition++) {
+            count += owner.has(partition) ? owner.ask(partition, KeyValueStore::approximateCount) : 0;
+        }
+        return count;
+    }
+}

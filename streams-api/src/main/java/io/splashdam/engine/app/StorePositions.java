@@ -1,0 +1,55 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.state.changelog.RestorePlan;
+import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.processor.TaskId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Tracks the changelog offsets of open stores while they are restored or updated as standbys. Thread-safe. */
+final class StorePositions {
+    private final Map<TaskStore, ChangelogPosition> positions = new ConcurrentHashMap<>();
+
+    /** Identifies a store of a task. */
+    record TaskStore(TaskId task, String store) {}
+
+    /** Holds a changelog partition and the next offset to read from it. */
+    record ChangelogPosition(TopicPartition changelog, long offset) {}
+
+    /** Returns a listener that records the progress of a restoration and then calls the given listener. */
+    RestoreProgress tracking(TaskStore part, TopicPartition changelog, RestoreProgress by) {
+        return new RestoreProgress() {
+            @Override
+            public void onPlanned(RestorePlan plan) {
+                positions.put(part, new ChangelogPosition(changelog, from(plan)));
+                by.onPlanned(plan);
+            }
+
+            @Override
+            public void onRestored(long nextOffset, long recordsSoFar) {
+                positions.put(part, new ChangelogPosition(changelog, nextOffset));
+                by.onRestored(nextOffset, recordsSoFar);
+            }
+        };
+    }
+
+    /** Records that a store has been restored to the end offset of the plan. */
+    void reached(TaskStore part, TopicPartition changelog, RestorePlan plan) {
+        positions.put(part, new ChangelogPosition(changelog, plan.to()));
+    }
+
+    void released(TaskId task) {
+        positions.keySet().removeIf(part -> part.task().equals(task));
+    }
+
+    Map<TaskStore, ChangelogPosition> all() {
+        return Map.copyOf(positions);
+    }
+
+    private static long from(RestorePlan plan) {
+        return plan instanceof RestorePlan.Full full
+                ? full.from()
+                : plan instanceof RestorePlan.Tail tail ? tail.from() : plan.to();
+    }
+}

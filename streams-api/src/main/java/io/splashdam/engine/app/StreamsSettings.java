@@ -1,0 +1,227 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.config.NearestKey;
+import io.splashdam.config.NumericSetting;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.SettingNames;
+import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.errors.TopologyException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Parses the settings of an application. Each instance is used once. */
+public final class StreamsSettings {
+    private static final Logger log = LoggerFactory.getLogger(StreamsSettings.class);
+
+    private static final List<String> KNOWN = List.of(
+            "application.id",
+            "state.dir",
+            "default.dsl.store",
+            "processing.guarantee",
+            "commit.interval.ms",
+            "commit.idle.interval.ms",
+            "statestore.cache.max.bytes",
+            "commit.max.bytes",
+            "state.memory",
+            "state.flush.interval.ms",
+            "auto.offset.reset",
+            "num.stream.threads",
+            "num.standby.replicas",
+            "exchange",
+            "repartition.purge.interval.ms",
+            "deserialization.exception.handler",
+            "default.deserialization.exception.handler",
+            "processing.exception.handler",
+            "production.exception.handler",
+            "default.production.exception.handler",
+            "errors.dead.letter.queue.topic.name",
+            "default.key.serde",
+            "default.value.serde",
+            "default.timestamp.extractor",
+            "dsl.store.suppliers.class",
+            "application.server",
+            "state.server.login.required",
+            // Not used with an embedded broker.
+            "bootstrap.servers");
+
+    private static final String BY_DURATION = "(?i)^by_duration:";
+
+    /** Settings of Kafka Streams that have no effect here. */
+    private static final Set<String> WITHOUT_MEANING = Set.of(
+            "acceptable.recovery.lag",
+            "allow.os.group.write.access",
+            "buffered.records.per.partition",
+            "built.in.metrics.version",
+            "dsl.store.format",
+            "enable.metrics.push",
+            "group.protocol",
+            "log.summary.interval.ms",
+            "max.task.idle.ms",
+            "max.warmup.replicas",
+            "metrics.num.samples",
+            "metrics.recording.level",
+            "metrics.sample.window.ms",
+            "poll.ms",
+            "probing.rebalance.interval.ms",
+            "rack.aware.assignment.non_overlap_cost",
+            "rack.aware.assignment.strategy",
+            "rack.aware.assignment.tags",
+            "rack.aware.assignment.traffic_cost",
+            "rocksdb.config.setter",
+            "state.cleanup.delay.ms",
+            "state.cleanup.dir.max.age.ms",
+            "task.assignor.class",
+            "task.timeout.ms",
+            "topology.optimization",
+            "upgrade.from",
+            "windowstore.changelog.additional.retention.ms");
+
+    /** Settings that are rejected, because ignoring them would change the results or their destination. */
+    private static final Set<String> REFUSED = Set.of("default.client.supplier", "processor.wrapper.class");
+
+    /** An unknown name is treated as a typing error if its edit distance to a known one is below this limit. */
+    private static final int MISTYPED_BELOW = 5;
+
+    private final Map<String, String> settings = new HashMap<>();
+    private final Map<String, ?> asGiven;
+
+    /** @param settings the values may be strings, numbers, classes or serdes */
+    public StreamsSettings(Map<String, ?> settings) {
+        settings.forEach((key, value) ->
+                this.settings.put(key, value instanceof Class<?> type ? type.getName() : String.valueOf(value)));
+        this.asGiven = settings;
+    }
+
+    /** Creates a parser for the settings. The defaults of a {@link Properties} object are included. */
+    public static StreamsSettings of(Map<?, ?> settings) {
+        Map<String, Object> all = new HashMap<>();
+        if (settings instanceof Properties properties) {
+            properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
+        }
+        settings.forEach((name, value) -> all.put(name.toString(), value));
+        return new StreamsSettings(all);
+    }
+
+    public AppConfig config() {
+        settings.keySet().forEach(StreamsSettings::check);
+        String id = settings.get("application.id");
+        if (id == null) {
+            throw new IllegalArgumentException("application.id is missing: expected the name of the application");
+        }
+        AppConfig byDefault = AppConfig.of(id);
+        return new AppConfig(
+                id,
+                Path.of(settings.getOrDefault("state.dir", byDefault.stateDir().toString())),
+                store(byDefault.store()),
+                choice("processing.guarantee", byDefault.guarantee()),
+                number("commit.interval.ms", byDefault.commitIntervalMs()),
+                number("commit.idle.interval.ms", number("commit.interval.ms", byDefault.idleCommitIntervalMs())),
+                bytes("statestore.cache.max.bytes", byDefault.maxCacheBytes()),
+                bytes("commit.max.bytes", byDefault.maxCommitBytes()),
+                bytes("state.memory", byDefault.stateMemoryBytes()),
+                number("state.flush.interval.ms", byDefault.stateFlushIntervalMs()),
+                choice("auto.offset.reset", byDefault.offsetReset()),
+                exchange(),
+                number("repartition.purge.interval.ms", byDefault.purgeIntervalMs()),
+                HandlerSettings.of(settings),
+                NumericSetting.int32(
+                        "num.standby.replicas", settings.get("num.standby.replicas"), byDefault.standbyReplicas()),
+                NumericSetting.int32("num.stream.threads", settings.get("num.stream.threads"), byDefault.threads()),
+                SerdeSettings.serde("default.key.serde", asGiven),
+                SerdeSettings.serde("default.value.serde", asGiven),
+                HandlerSettings.timestampExtractor(settings.get("default.timestamp.extractor")),
+                new HashMap<>(asGiven));
+    }
+
+    private static void check(String key) {
+        if (REFUSED.contains(key)) {
+            throw new IllegalArgumentException(key + " is not supported; docs/compatibility.md says why");
+        }
+        if (WITHOUT_MEANING.contains(key)) {
+            log.warn("{} has no effect here", key);
+        } else if (!KNOWN.contains(key) && !key.startsWith(SettingNames.TOPIC_PREFIX)) {
+            String nearest = NearestKey.find(key, KNOWN, Math.min(MISTYPED_BELOW, key.length() / 3));
+            if (nearest != null) {
+                throw new IllegalArgumentException(key + " is not a setting; did you mean " + nearest + "?");
+            }
+            log.debug("{} is for Kafka's clients, or the application's own", key);
+        }
+    }
+
+    private @Nullable Exchange exchange() {
+        String text = settings.get("exchange");
+        return text == null
+                ? null
+                : switch (text.toLowerCase(Locale.ROOT)) {
+                    case "local" -> Exchange.LOCAL;
+                    case "topic" -> Exchange.TOPIC;
+                    default -> throw new IllegalArgumentException("exchange=" + text + ": expected local or topic");
+                };
+    }
+
+    private long bytes(String key, long byDefault) {
+        return NumericSetting.bytes(key, settings.get(key), byDefault);
+    }
+
+    private long number(String key, long byDefault) {
+        return NumericSetting.number(key, settings.get(key), byDefault);
+    }
+
+    /** Parses the store type from {@code dsl.store.suppliers.class} or the older {@code default.dsl.store}. */
+    private StoreKind store(StoreKind byDefault) {
+        String key =
+                settings.containsKey("dsl.store.suppliers.class") ? "dsl.store.suppliers.class" : "default.dsl.store";
+        String text = settings.getOrDefault(key, byDefault.name());
+        return switch (text.substring(text.lastIndexOf('$') + 1).toLowerCase(Locale.ROOT)) {
+            case "rocksdb", "rocksdbdslstoresuppliers" -> StoreKind.ROCKSDB;
+            case "in_memory", "inmemorydslstoresuppliers" -> StoreKind.IN_MEMORY;
+            default ->
+                throw new IllegalArgumentException(
+                        key + "=" + text + ": expected rocksDB or in_memory, or one of BuiltInDslStoreSuppliers");
+        };
+    }
+
+    private ProcessingGuarantee choice(String key, ProcessingGuarantee byDefault) {
+        String text = settings.getOrDefault(key, byDefault.name());
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "exactly_once", "exactly_once_v2" -> ProcessingGuarantee.EXACTLY_ONCE;
+            case "at_least_once" -> ProcessingGuarantee.AT_LEAST_ONCE;
+            default ->
+                throw new IllegalArgumentException(
+                        key + "=" + text + ": expected exactly_once (or exactly_once_v2) or at_least_once");
+        };
+    }
+
+    private OffsetReset choice(String key, OffsetReset byDefault) {
+        String text = settings.get(key);
+        if (text == null) {
+            return byDefault;
+        }
+        try {
+            return switch (text.toLowerCase(Locale.ROOT)) {
+                case "earliest" -> OffsetReset.EARLIEST;
+                case "latest" -> OffsetReset.LATEST;
+                case "none" -> OffsetReset.NONE;
+                default ->
+                    OffsetReset.byDurationMs(
+                            Duration.parse(text.replaceFirst(BY_DURATION, "")).toMillis());
+            };
+        } catch (DateTimeParseException | TopologyException e) {
+            throw new IllegalArgumentException(
+                    key + "=" + text + ": expected earliest, latest, none, or a duration as in by_duration:PT1H", e);
+        }
+    }
+}

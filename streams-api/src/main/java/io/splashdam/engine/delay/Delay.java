@@ -1,0 +1,61 @@
+package io.splashdam.engine.delay;
+
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.state.serde.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Forwards each record when the wall clock reaches its due time. Owned by the task's thread. */
+public final class Delay implements Operator {
+    private final Output output;
+    private final TaskProgress taskProgress;
+    private final HeldRecords held;
+    private final DueTimeExtractor due;
+    private final RecordBatch atOnce = new RecordBatch();
+
+    /** Computes when a record is due. */
+    @FunctionalInterface
+    public interface DueTimeExtractor {
+        /** Returns the due time of a row, in milliseconds since the epoch. */
+        long ms(RecordBatch in, int row);
+    }
+
+    private Delay(
+            OperatorContext context,
+            String store,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            DueTimeExtractor due) {
+        this.output = context.output();
+        this.taskProgress = context.progress();
+        this.held = new HeldRecords(context, store, keySerde, valueSerde, output::forward);
+        this.due = due;
+    }
+
+    /** Returns a factory for the operator. A null serde stands for the application's default. */
+    public static OperatorFactory of(
+            String store, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde, DueTimeExtractor due) {
+        return context -> new Delay(context, store, keySerde, valueSerde, due);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        atOnce.viewMatching(in, row -> !isHeld(in, row));
+        output.forward(atOnce);
+    }
+
+    private boolean isHeld(RecordBatch in, int row) {
+        in.currentRow(row);
+        long nowMs = taskProgress.wallClockMs();
+        long dueMs = due.ms(in, row);
+        if (dueMs <= nowMs && held.isNoneDue(nowMs)) {
+            return false;
+        }
+        held.hold(dueMs, in, row, in.headers(row));
+        return true;
+    }
+}

@@ -1,0 +1,237 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.DropNullKeys;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.RowPartitioner;
+import io.splashdam.engine.operator.WatermarkSource;
+import io.splashdam.engine.operator.table.TableRequirements;
+import io.splashdam.engine.operator.table.TableSource;
+import io.splashdam.engine.topology.OperatorSpec;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.Repartition;
+import io.splashdam.engine.topology.SinkNode;
+import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.engine.topology.TopologyBuilder;
+import io.splashdam.engine.topology.TopologyNode;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.state.StoreBuilder;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Adds nodes and numbers those without a name, as Kafka Streams numbers them. Owned by the thread that builds. */
+public final class Graph {
+    static final String REPARTITION_SUFFIX = "-repartition";
+
+    private static final Pattern GENERATED = Pattern.compile("K(STREAM|TABLE).*-[0-9]{10}-repartition");
+
+    private final TopologyBuilder builder = new TopologyBuilder();
+    private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
+    private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
+    private final Map<String, String> sourceOfRepartition = new HashMap<>();
+    private final Map<String, StoreBuilder<?>> added = new HashMap<>();
+    private int index;
+
+    public TopologyBuilder builder() {
+        return builder;
+    }
+
+    String newName(String prefix) {
+        return "%s%010d".formatted(prefix, index++);
+    }
+
+    /** A given name or a generated one; a number is used up by both: Kafka Streams does so. */
+    public String name(@Nullable Named named, String prefix) {
+        String generated = newName(prefix);
+        return named != null ? named.name() : generated;
+    }
+
+    /** A given name with a suffix, or a generated one. */
+    public String name(@Nullable Named named, String suffix, String prefix) {
+        String generated = newName(prefix);
+        return named != null ? named.name() + suffix : generated;
+    }
+
+    public String storeName(@Nullable Named named, String prefix) {
+        return named != null ? named.name() : newName(prefix + "STATE-STORE-");
+    }
+
+    public void add(TopologyNode topologyNode) {
+        builder.add(topologyNode);
+    }
+
+    /** The source of a stream; one that reads the same topics already is used again, though the number of a name is used up. */
+    public String streamSource(Collection<String> topics, Consumed<?, ?> consumed) {
+        return streamSource(topics, null, Set.copyOf(topics), consumed);
+    }
+
+    /** The same for topics whose names match. */
+    public String streamSource(Pattern topicPattern, Consumed<?, ?> consumed) {
+        return streamSource(List.of(), topicPattern, List.of(topicPattern.pattern(), topicPattern.flags()), consumed);
+    }
+
+    private String streamSource(
+            Collection<String> topics, @Nullable Pattern pattern, Object sameSource, Consumed<?, ?> consumed) {
+        String name = name(consumed.named(), "KSTREAM-SOURCE-");
+        SourceNode source = new SourceNode(
+                name,
+                List.copyOf(topics),
+                pattern,
+                consumed.keySerde(),
+                consumed.valueSerde(),
+                consumed.resetPolicy(),
+                UserChoices.times(consumed.timestampExtractor()),
+                consumed.watermarks());
+        SourceNode present = streamSources.get(sameSource);
+        if (present == null) {
+            builder.add(source);
+            streamSources.put(sameSource, source);
+            return withWatermarks(source);
+        }
+        if (!Objects.equals(present.watermarks(), source.watermarks())) {
+            throw new TopologyException("the topics " + source.topicsOrPattern()
+                    + " are read twice, with the watermarks " + Objects.toString(present.watermarks(), "default")
+                    + " and " + Objects.toString(source.watermarks(), "default") + "; name the same for both");
+        }
+        if (!Objects.equals(present.reset(), source.reset())) {
+            throw new TopologyException("the topics " + source.topicsOrPattern()
+                    + " are read twice, with the offset reset policies " + Objects.toString(present.reset(), "default")
+                    + " and " + Objects.toString(source.reset(), "default") + "; name the same for both");
+        }
+        return behindSource.getOrDefault(present.name(), present.name());
+    }
+
+    /** The node behind which time goes by the source's watermarks; the source itself when it has none. */
+    private String withWatermarks(SourceNode source) {
+        if (source.watermarks() == null) {
+            return source.name();
+        }
+        String name = newName("KSTREAM-WATERMARKS-");
+        String store = name + "-store";
+        builder.addStore(
+                new StoreSpec(store, ValueLayout.PLAIN, true), new StoreSerdes(Serdes.String(), Serdes.Long()));
+        builder.add(new ProcessorNode(name, List.of(source.name()), WatermarkSource.of(store), List.of(store)));
+        behindSource.put(source.name(), name);
+        return name;
+    }
+
+    void addProcessor(String name, String parent, OperatorSpec operator) {
+        builder.add(new ProcessorNode(name, List.of(parent), operator, List.of()));
+    }
+
+    /** A processor with stores: some come with it, some have been added before. */
+    void addProcessor(String name, String parent, OperatorSpec operator, Set<StoreBuilder<?>> own, String... others) {
+        addProcessor(name, parent, operator);
+        for (StoreBuilder<?> store : own) {
+            addStore(store);
+            builder.connect(name, store.name());
+        }
+        for (String store : others) {
+            builder.connect(name, store);
+        }
+    }
+
+    /** A processor that holds records in a store of its own, whose name it is given. */
+    void addHolding(String name, String parent, Held<?, ?> held, Function<String, OperatorFactory> operator) {
+        String store = name + "-store";
+        builder.addStore(
+                new StoreSpec(store, ValueLayout.PLAIN, true), new StoreSerdes(held.keySerde(), held.valueSerde()));
+        builder.add(new ProcessorNode(name, List.of(parent), operator.apply(store), List.of(store)));
+    }
+
+    /** Adds a store, once even where several processors bring the same one. */
+    public void addStore(StoreBuilder<?> store) {
+        StoreBuilder<?> present = added.putIfAbsent(store.name(), store);
+        if (present == null || !present.equals(store)) {
+            builder.addStore(store.spec(), new StoreSerdes(store.keySerde(), store.valueSerde(), store.windowSizeMs()));
+        }
+    }
+
+    /** A store that the whole application asks, and a processor fills from a topic. */
+    public void addGlobal(StoreBuilder<?> store, SourceNode source, String processorName, OperatorSpec operator) {
+        builder.addGlobal(
+                store.withLoggingDisabled().spec(),
+                new StoreSerdes(store.keySerde(), store.valueSerde(), store.windowSizeMs()),
+                source,
+                new ProcessorNode(processorName, List.of(source.name()), operator, List.of(store.name())));
+    }
+
+    /** A table that is read behind {@code parent}; kept when it has been named. */
+    public <K, V> KTable<K, V> sourceTable(
+            String name,
+            String parent,
+            StoredTable table,
+            Materialized<K, V, ?> materialized,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde) {
+        TableRequirements demand = new TableRequirements();
+        addProcessor(name, parent, TableSource.of(table.kept(), demand));
+        TableOrigin origin = TableOrigin.source(this, name, table, demand);
+        boolean isNamed = materialized.named() != null;
+        if (isNamed || table.shape().isExpiring()) {
+            origin.view(); // kept from the beginning
+        }
+        return new KTable<>(
+                this, name, keySerde, valueSerde, isNamed ? table.kept().name() : null, origin);
+    }
+
+    /**
+     * Leads records with new keys to the tasks that own them; answers the source behind.
+     *
+     * @param isShared true: a repartitioning of this name may exist, and is used again
+     */
+    String repartition(
+            String prefix,
+            boolean isShared,
+            String parent,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde) {
+        return repartition(prefix, isShared, parent, keySerde, valueSerde, 0, null);
+    }
+
+    /** The same with a number of partitions; 0: as many as what leads into it. */
+    String repartition(
+            String prefix,
+            boolean isShared,
+            String parent,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            int partitions,
+            @Nullable RowPartitioner partitioner) {
+        String topic = prefix.endsWith(REPARTITION_SUFFIX) ? prefix : prefix + REPARTITION_SUFFIX;
+        String present = sourceOfRepartition.get(topic);
+        if (present != null && isShared) {
+            return present;
+        }
+        String sink =
+                newName("KSTREAM-SINK-"); // the numbers are used up even where names are given: Kafka Streams does so
+        String filter = newName("KSTREAM-FILTER-");
+        String source = newName("KSTREAM-SOURCE-");
+        if (!GENERATED.matcher(topic).matches()) {
+            sink = topic + "-sink";
+            filter = topic + "-filter";
+            source = topic + "-source";
+        }
+        builder.addRepartition(new Repartition(topic, partitions, false));
+        addProcessor(filter, parent, DropNullKeys.factory());
+        builder.add(new SinkNode(sink, List.of(filter), topic, keySerde, valueSerde, partitioner, null));
+        builder.add(new SourceNode(source, List.of(topic), keySerde, valueSerde, null));
+        sourceOfRepartition.put(topic, source);
+        return source;
+    }
+}

@@ -1,0 +1,163 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.table.ValueTransform;
+import io.splashdam.engine.processor.Headers;
+import io.splashdam.engine.processor.OperatorProcessorContext;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.ValueTransformerWithKey;
+import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
+import io.splashdam.streams.processor.Cancellable;
+import io.splashdam.streams.processor.ProcessorContext;
+import io.splashdam.streams.processor.PunctuationType;
+import io.splashdam.streams.processor.Punctuator;
+import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.api.RecordMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What a transformer of values sees of its task. Owned by the task's thread. */
+final class TransformerContext implements ProcessorContext {
+    private final OperatorProcessorContext context;
+    private Headers headers = Headers.of(List.of());
+    private long timestampMs = -1;
+
+    private TransformerContext(OperatorProcessorContext context) {
+        this.context = context;
+    }
+
+    /** Makes a transformer for each task, and shows it what its operator works on. */
+    @SuppressWarnings(
+            "unchecked") // operators work on objects; the types are those that the user's own functions declare
+    static Function<OperatorContext, ValueTransform> maker(ValueTransformerWithKeySupplier<?, ?, ?> supplier) {
+        return operator -> {
+            var transformer = (ValueTransformerWithKey<Object, Object, Object>) supplier.get();
+            TransformerContext context = new TransformerContext(new OperatorProcessorContext(operator));
+            transformer.init(context);
+            return new ValueTransform() {
+                @Override
+                public void begin(RecordBatch in, int row) {
+                    context.begin(in, row);
+                }
+
+                @Override
+                @SuppressWarnings("NullAway") // a row of a table has a key
+                public @Nullable Object apply(@Nullable Object key, @Nullable Object value) {
+                    return transformer.transform(key, value);
+                }
+
+                @Override
+                public boolean onWatermark(long watermarkMs) {
+                    return context.context.watermark(watermarkMs);
+                }
+
+                @Override
+                public void flush() {
+                    context.context.flush();
+                }
+
+                @Override
+                public void close() {
+                    transformer.close();
+                }
+            };
+        };
+    }
+
+    private void begin(RecordBatch in, int row) {
+        context.begin(in, row);
+        headers = Headers.of(in.headers(row));
+        timestampMs = in.timestampMs(row);
+    }
+
+    @Override
+    public String topic() {
+        return recordMetadata().map(RecordMetadata::topic).orElse("");
+    }
+
+    @Override
+    public int partition() {
+        return recordMetadata().map(RecordMetadata::partition).orElse(-1);
+    }
+
+    @Override
+    public long offset() {
+        return recordMetadata().map(RecordMetadata::offset).orElse(-1L);
+    }
+
+    @Override
+    public Headers headers() {
+        return headers;
+    }
+
+    @Override
+    public long timestamp() {
+        return timestampMs;
+    }
+
+    @Override
+    public String applicationId() {
+        return context.applicationId();
+    }
+
+    @Override
+    public Map<String, Object> appConfigs() {
+        return context.appConfigs();
+    }
+
+    @Override
+    public Serde<?> keySerde() {
+        return context.keySerde();
+    }
+
+    @Override
+    public Serde<?> valueSerde() {
+        return context.valueSerde();
+    }
+
+    @Override
+    public String taskId() {
+        return context.taskId();
+    }
+
+    @Override
+    public Optional<RecordMetadata> recordMetadata() {
+        return context.recordMetadata();
+    }
+
+    @Override
+    public <S extends StateStore> S getStateStore(String name) {
+        return context.getStateStore(name);
+    }
+
+    @Override
+    public Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback) {
+        return context.schedule(interval, type, callback);
+    }
+
+    @Override
+    public Cancellable schedule(Instant startTime, Duration interval, PunctuationType type, Punctuator callback) {
+        return context.schedule(startTime, interval, type, callback);
+    }
+
+    @Override
+    public void commit() {
+        context.commit();
+    }
+
+    @Override
+    public long currentSystemTimeMs() {
+        return context.currentSystemTimeMs();
+    }
+
+    @Override
+    public long currentStreamTimeMs() {
+        return context.currentStreamTimeMs();
+    }
+}

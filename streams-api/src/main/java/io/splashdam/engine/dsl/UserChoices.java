@@ -1,0 +1,90 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.KeyPrefixPartitioner;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.RowPartitioner;
+import io.splashdam.engine.operator.RowTimestampExtractor;
+import io.splashdam.engine.operator.RowTopicExtractor;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.processor.Headers;
+import io.splashdam.engine.topology.SinkPartitioner;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.errors.ConsumerRecord;
+import io.splashdam.streams.kstream.WindowedSerdes;
+import io.splashdam.streams.processor.RecordContext;
+import io.splashdam.streams.processor.StreamPartitioner;
+import io.splashdam.streams.processor.TimestampExtractor;
+import io.splashdam.streams.processor.TopicNameExtractor;
+import org.jspecify.annotations.Nullable;
+
+/** Shows users' functions about times, topics and partitions to sources and sinks. */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+public final class UserChoices {
+    private UserChoices() {}
+
+    public static @Nullable RowTimestampExtractor times(@Nullable TimestampExtractor extractor) {
+        return extractor == null
+                ? null
+                : (topic, partition, offset, batch, row, partitionTimeMs) -> extractor.extract(
+                        new ConsumerRecord<>(
+                                topic,
+                                partition,
+                                offset,
+                                batch.timestampMs(row),
+                                batch.keys().get(row),
+                                batch.values().get(row),
+                                Headers.of(batch.headers(row))),
+                        partitionTimeMs);
+    }
+
+    static @Nullable RowPartitioner partitions(@Nullable StreamPartitioner<?, ?> partitioner) {
+        if (partitioner == null) {
+            return null;
+        }
+        var choose = (StreamPartitioner<Object, Object>) partitioner;
+        return (topic, batch, row, partitions) -> choose.partitions(
+                        topic, batch.keys().get(row), batch.values().get(row), partitions)
+                .map(chosen -> chosen.stream().mapToInt(Integer::intValue).toArray())
+                .orElse(null);
+    }
+
+    /** The same of a partitioner that is asked with keys only. */
+    static @Nullable RowPartitioner partitionsByKey(@Nullable StreamPartitioner<?, Void> partitioner) {
+        if (partitioner == null) {
+            return null;
+        }
+        var choose = (StreamPartitioner<Object, Void>) partitioner;
+        return partitions((StreamPartitioner<Object, Object>)
+                (topic, key, value, count) -> choose.partitions(topic, key, null, count));
+    }
+
+    /** The user's choice, else by the key; windows of a key go where the key would (as Kafka Streams' windowed partitioner). */
+    public static @Nullable SinkPartitioner partitions(
+            @Nullable StreamPartitioner<?, ?> partitioner, @Nullable Serde<?> keySerde) {
+        int windowBytes = keySerde == null ? 0 : WindowedSerdes.windowBytes(keySerde);
+        return partitioner == null && windowBytes > 0 ? new KeyPrefixPartitioner(windowBytes) : partitions(partitioner);
+    }
+
+    public static RowTopicExtractor topics(TopicNameExtractor<?, ?> extractor) {
+        var choose = (TopicNameExtractor<Object, Object>) extractor;
+        return new RowTopicExtractor() {
+            @Override
+            public String topic(TaskProgress taskProgress, RecordBatch batch, int row) {
+                return choose.extract(
+                        batch.keys().get(row),
+                        batch.values().get(row),
+                        new RecordContext(
+                                taskProgress.topic(),
+                                taskProgress.partition(),
+                                taskProgress.offset(batch.origin(row)),
+                                batch.timestampMs(row),
+                                Headers.of(batch.headers(row))));
+            }
+
+            @Override
+            public String description() {
+                return extractor.toString();
+            }
+        };
+    }
+}

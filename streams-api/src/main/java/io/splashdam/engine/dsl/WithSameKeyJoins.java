@@ -1,0 +1,144 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.join.TableTableJoin;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.ValueJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link KTable} that joins it with tables of the same keys. Owned by the thread that builds. */
+abstract class WithSameKeyJoins<K, V> {
+    final Graph graph;
+    final String node;
+    final @Nullable Serde<K> keySerde;
+    final @Nullable Serde<V> valueSerde;
+    final TableOrigin origin;
+
+    WithSameKeyJoins(
+            Graph graph, String node, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, TableOrigin origin) {
+        this.graph = graph;
+        this.node = node;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.origin = origin;
+    }
+
+    String node() {
+        return node;
+    }
+
+    @Nullable
+    Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    @Nullable
+    Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    TableOrigin origin() {
+        return origin;
+    }
+
+    /** The rows of keys that both tables have: {@code users.join(cities, (user, city) -> user + city)}. */
+    public <O, R> KTable<K, R> join(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return joined(other, joiner, TableTableJoin.Kind.INNER, null, null);
+    }
+
+    /** As {@link #join(KTable, ValueJoiner)}, named. */
+    public <O, R> KTable<K, R> join(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
+        return joined(other, joiner, TableTableJoin.Kind.INNER, named, null);
+    }
+
+    /** As {@link #join(KTable, ValueJoiner)}, kept in a store. */
+    public <O, R> KTable<K, R> join(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Materialized<K, R, ?> materialized) {
+        return joined(other, joiner, TableTableJoin.Kind.INNER, null, materialized);
+    }
+
+    /** As {@link #join(KTable, ValueJoiner, Materialized)}, named. */
+    public <O, R> KTable<K, R> join(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            @Nullable Named named,
+            Materialized<K, R, ?> materialized) {
+        return joined(other, joiner, TableTableJoin.Kind.INNER, named, materialized);
+    }
+
+    /** The rows of this table, with null where the other one has none: {@code users.leftJoin(cities, (user, city) -> user + city)}. */
+    public <O, R> KTable<K, R> leftJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return joined(other, joiner, TableTableJoin.Kind.LEFT, null, null);
+    }
+
+    /** As {@link #leftJoin(KTable, ValueJoiner)}, named. */
+    public <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
+        return joined(other, joiner, TableTableJoin.Kind.LEFT, named, null);
+    }
+
+    /** As {@link #leftJoin(KTable, ValueJoiner)}, kept in a store. */
+    public <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Materialized<K, R, ?> materialized) {
+        return joined(other, joiner, TableTableJoin.Kind.LEFT, null, materialized);
+    }
+
+    /** As {@link #leftJoin(KTable, ValueJoiner, Materialized)}, named. */
+    public <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            @Nullable Named named,
+            Materialized<K, R, ?> materialized) {
+        return joined(other, joiner, TableTableJoin.Kind.LEFT, named, materialized);
+    }
+
+    /** The rows of both tables, with null where one has none: {@code users.outerJoin(cities, (user, city) -> user + " " + city)}. */
+    public <O, R> KTable<K, R> outerJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return joined(other, joiner, TableTableJoin.Kind.OUTER, null, null);
+    }
+
+    /** As {@link #outerJoin(KTable, ValueJoiner)}, named. */
+    public <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
+        return joined(other, joiner, TableTableJoin.Kind.OUTER, named, null);
+    }
+
+    /** As {@link #outerJoin(KTable, ValueJoiner)}, kept in a store. */
+    public <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Materialized<K, R, ?> materialized) {
+        return joined(other, joiner, TableTableJoin.Kind.OUTER, null, materialized);
+    }
+
+    /** As {@link #outerJoin(KTable, ValueJoiner, Materialized)}, named. */
+    public <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            @Nullable Named named,
+            Materialized<K, R, ?> materialized) {
+        return joined(other, joiner, TableTableJoin.Kind.OUTER, named, materialized);
+    }
+
+    @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
+    private <O, R> KTable<K, R> joined(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            TableTableJoin.Kind kind,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized) {
+        var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
+        return new TableTableJoins<K, V, O, R>(
+                        graph,
+                        (KTable<K, V>) this,
+                        other,
+                        new TableTableJoin.Join(kind, (key, left, right) -> join.apply(left, right)))
+                .add(named, materialized);
+    }
+}

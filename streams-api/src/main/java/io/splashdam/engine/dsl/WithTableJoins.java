@@ -1,0 +1,130 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.join.GraceBuffer;
+import io.splashdam.engine.operator.join.StreamTableJoin;
+import io.splashdam.engine.operator.table.TableView;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.ValueJoiner;
+import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link KStream} that joins it with tables. Owned by the thread that builds. */
+abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
+    WithTableJoins(
+            Graph graph, String node, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, boolean hasNewKeys) {
+        super(graph, node, keySerde, valueSerde, hasNewKeys);
+    }
+
+    /** Joins each record with what the table has for its key at that time: {@code orders.join(customers, (o, c) -> o + c)}. */
+    public <O, R> KStream<K, R> join(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return join(table, joiner, new Joined<>(null, null, null, null));
+    }
+
+    /** As {@link #join(KTable, ValueJoiner)}, with serdes and a name. */
+    public <O, R> KStream<K, R> join(
+            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
+        return join(table, (key, left, right) -> joiner.apply(left, right), how);
+    }
+
+    /** As {@link #join(KTable, ValueJoiner)}, with the key at hand. */
+    public <O, R> KStream<K, R> join(
+            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
+        return join(table, joiner, new Joined<>(null, null, null, null));
+    }
+
+    /** As {@link #join(KTable, ValueJoiner, Joined)}, with the key at hand. */
+    public <O, R> KStream<K, R> join(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how) {
+        return joined(table, joiner, how, false);
+    }
+
+    /** As {@code join}; where the table has nothing, the joiner gets null: {@code orders.leftJoin(customers, (o, c) -> o + c)}. */
+    public <O, R> KStream<K, R> leftJoin(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, joiner, new Joined<>(null, null, null, null));
+    }
+
+    /** As {@link #leftJoin(KTable, ValueJoiner)}, with serdes and a name. */
+    public <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
+        return leftJoin(table, (key, left, right) -> joiner.apply(left, right), how);
+    }
+
+    /** As {@link #leftJoin(KTable, ValueJoiner)}, with the key at hand. */
+    public <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, joiner, new Joined<>(null, null, null, null));
+    }
+
+    /** As {@link #leftJoin(KTable, ValueJoiner, Joined)}, with the key at hand. */
+    public <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how) {
+        return joined(table, joiner, how, true);
+    }
+
+    @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
+    private <O, R> KStream<K, R> joined(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how,
+            boolean isLeft) {
+        var join = (ValueJoinerWithKey<@Nullable Object, @Nullable Object, @Nullable Object, @Nullable Object>)
+                (ValueJoinerWithKey<?, ?, ?, ?>) joiner;
+        Serde<K> keys = how.keySerde() != null ? how.keySerde() : keySerde;
+        String parent = hasNewKeys
+                ? graph.repartition(
+                        how.named() != null ? how.named().name() : node,
+                        false,
+                        node,
+                        keys,
+                        how.valueSerde() != null ? how.valueSerde() : valueSerde)
+                : node;
+        String name = graph.name(how.named(), isLeft ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
+        TableView view = table.origin().view();
+        OperatorFactory operator = StreamTableJoin.of(view, isLeft, join::apply);
+        List<String> stores = new ArrayList<>(view.stores());
+        if (how.gracePeriod() != null) {
+            String buffer = name + "-Buffer";
+            GraceBuffer.GraceConfig held = new GraceBuffer.GraceConfig(
+                    buffer,
+                    keys,
+                    how.valueSerde() != null ? how.valueSerde() : valueSerde,
+                    checkedGraceMs(how.gracePeriod(), table));
+            graph.builder()
+                    .addStore(
+                            new StoreSpec(buffer, ValueLayout.PLAIN, true),
+                            new StoreSerdes(held.keySerde(), held.valueSerde()));
+            operator = GraceBuffer.of(held, operator);
+            stores.add(buffer);
+        }
+        graph.add(new ProcessorNode(name, List.of(parent), operator, stores));
+        graph.builder().join(name, parent, table.node());
+        return new KStream<>(graph, name, keys, null, false);
+    }
+
+    private static long checkedGraceMs(Duration grace, KTable<?, ?> table) {
+        if (!table.origin().isVersioned()) {
+            throw new IllegalArgumentException(
+                    "KTable must be versioned to use a grace period in a stream table join; keep " + table.node()
+                            + " in a store made by Stores.persistentVersionedKeyValueStore");
+        }
+        if (grace.toMillis() > table.origin().historyMs()) {
+            throw new IllegalArgumentException("History retention must be at least grace period, but " + table.node()
+                    + " keeps " + table.origin().historyMs() + " ms and the grace period is " + grace.toMillis()
+                    + " ms");
+        }
+        return grace.toMillis();
+    }
+}

@@ -1,0 +1,130 @@
+package io.splashdam.engine.kafka;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.engine.runtime.StartFailure;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits with the at-least-once guarantee. Outputs and changelogs are sent as they are produced. The offsets are
+ * committed once all of them are acknowledged. After a failure between both steps, the same records are processed
+ * again.
+ *
+ * <p>Owned by a stream thread.
+ */
+final class KafkaAtLeastOnce implements OutputTransaction {
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final KafkaCluster cluster;
+    private final ClientSettings settings;
+    private final String applicationId;
+    private final Consumer<Map<TopicPartition, Long>> commit;
+    private final SentRecords sent = new SentRecords();
+    private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private @Nullable Producer<byte[], byte[]> producer;
+
+    KafkaAtLeastOnce(KafkaCluster cluster, ClientSettings settings, String applicationId) {
+        this(cluster, settings, applicationId, offsets -> cluster.commitOffsets(applicationId, offsets));
+    }
+
+    /** Creates a commit that stores the offsets by calling {@code commit}. */
+    KafkaAtLeastOnce(
+            KafkaCluster cluster,
+            ClientSettings settings,
+            String applicationId,
+            Consumer<Map<TopicPartition, Long>> commit) {
+        this.commit = commit;
+        this.cluster = cluster;
+        this.settings = settings;
+        this.applicationId = applicationId;
+    }
+
+    @Override
+    public TopicOutput topic(String topic) {
+        int partitions = sent.isKnown(topic) ? 0 : cluster.partitionCount(topic);
+        if (partitions < 0) {
+            throw new StartFailure("The topology writes to topic " + topic
+                    + ", which does not exist. Create the topic before you start the application");
+        }
+        return sent.topic(
+                topic,
+                partitions,
+                settings.maxRecordBytes(),
+                this::producer,
+                e -> KafkaFailure.ofWrite(settings, applicationId, e));
+    }
+
+    private Producer<byte[], byte[]> producer() {
+        throwFailure();
+        Producer<byte[], byte[]> open = producer;
+        if (open == null) {
+            open = new KafkaProducer<>(settings.producer());
+            producer = open;
+        }
+        return open;
+    }
+
+    private void throwFailure() {
+        Exception failure = sent.failure();
+        if (failure != null) {
+            throw KafkaFailure.ofWrite(settings, applicationId, failure);
+        }
+    }
+
+    @Override
+    public void offsets(Map<TopicPartition, Long> nextOffsets) {
+        offsets.putAll(nextOffsets);
+    }
+
+    /** Returns 0, because the producer sends records on its own and limits its buffer by {@code buffer.memory}. */
+    @Override
+    public long bufferedBytes() {
+        return 0;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> commit() {
+        try {
+            producer().flush();
+        } catch (KafkaException e) {
+            throw KafkaFailure.ofWrite(settings, applicationId, e);
+        }
+        throwFailure();
+        Map<TopicPartition, Long> ends = sent.ends();
+        if (!offsets.isEmpty()) {
+            commitOffsets();
+        }
+        abort();
+        return ends;
+    }
+
+    private void commitOffsets() {
+        try {
+            commit.accept(offsets);
+        } catch (KafkaException e) {
+            throw KafkaFailure.ofMember(settings, applicationId, e);
+        }
+    }
+
+    @Override
+    public void abort() {
+        sent.clear();
+        offsets.clear();
+    }
+
+    @Override
+    public void close() {
+        Producer<byte[], byte[]> open = producer;
+        producer = null;
+        if (open != null) {
+            open.close(CLOSE_TIMEOUT);
+        }
+    }
+}

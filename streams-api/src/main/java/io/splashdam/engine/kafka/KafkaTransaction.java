@@ -1,0 +1,247 @@
+package io.splashdam.engine.kafka;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.CommitFailure;
+import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.engine.runtime.StartFailure;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits with the exactly-once guarantee: outputs, changelogs and offsets form one transaction of the official
+ * producer.
+ *
+ * <p>If the response to a commit is lost, a new producer with the same transactional id completes the open transaction.
+ * The offsets of the group then show whether it was committed or aborted.
+ *
+ * <p>Owned by a stream thread.
+ */
+final class KafkaTransaction implements OutputTransaction {
+    private static final Logger log = LoggerFactory.getLogger(KafkaTransaction.class);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final KafkaCluster cluster;
+    private final ClientSettings settings;
+    private final String applicationId;
+    private final String transactionalId;
+    private final Owner owner;
+    private final Supplier<Producer<byte[], byte[]>> producerFactory;
+    private final Supplier<ConsumerGroupMetadata> member;
+    private final SentRecords sent = new SentRecords();
+    private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private @Nullable Producer<byte[], byte[]> producer;
+    private boolean hasBegun;
+
+    /** True if the offsets of this commit differ from those of the last one. */
+    private boolean hasNewOffsets;
+
+    /** Describes who commits, which determines what a failed commit means. */
+    enum Owner {
+        /** The only instance of an application. It stops if it is fenced. */
+        STANDALONE,
+        /** A member of a group, which joins again if it is fenced. */
+        MEMBER,
+        /** One of several instances with the same transactional id, which waits for its next election if it is fenced. */
+        ELECTED
+    }
+
+    KafkaTransaction(
+            KafkaCluster cluster, ClientSettings settings, String applicationId, String transactionalId, Owner owner) {
+        this(
+                cluster,
+                settings,
+                applicationId,
+                transactionalId,
+                owner,
+                () -> new KafkaProducer<>(settings.producer(transactionalId)),
+                () -> new ConsumerGroupMetadata(applicationId));
+    }
+
+    /**
+     * Creates a transaction.
+     *
+     * @param producerFactory creates a producer with the transactional id
+     * @param member returns the current metadata of the group member that commits
+     */
+    KafkaTransaction(
+            KafkaCluster cluster,
+            ClientSettings settings,
+            String applicationId,
+            String transactionalId,
+            Owner owner,
+            Supplier<Producer<byte[], byte[]>> producerFactory,
+            Supplier<ConsumerGroupMetadata> member) {
+        this.owner = owner;
+        this.producerFactory = producerFactory;
+        this.member = member;
+        this.cluster = cluster;
+        this.settings = settings;
+        this.applicationId = applicationId;
+        this.transactionalId = transactionalId;
+    }
+
+    /** Creates the producer and ends an open transaction of an earlier producer with the same transactional id. */
+    @Override
+    public void open() {
+        Producer<byte[], byte[]> opened = producerFactory.get();
+        producer = opened;
+        hasBegun = false;
+        try {
+            opened.initTransactions();
+        } catch (KafkaException e) {
+            // Another instance may be fencing this id at the same time.
+            if (owner != Owner.STANDALONE && !(e instanceof TimeoutException)) {
+                throw convert(e);
+            }
+            throw KafkaFailure.of(settings, "initializing transactional.id " + transactionalId, e);
+        }
+    }
+
+    private Producer<byte[], byte[]> producer() {
+        Producer<byte[], byte[]> open = producer;
+        if (open == null) {
+            throw new IllegalStateException("Expected transaction " + transactionalId + " to be open, but it is not");
+        }
+        return open;
+    }
+
+    @Override
+    public TopicOutput topic(String topic) {
+        int partitions = sent.isKnown(topic) ? 0 : cluster.partitionCount(topic);
+        if (partitions < 0) {
+            throw new StartFailure("The topology writes to topic " + topic
+                    + ", which does not exist. Create the topic before you start the application");
+        }
+        return sent.topic(topic, partitions, settings.maxRecordBytes(), this::beginIfNecessary, this::convert);
+    }
+
+    /** Begins a transaction if none is open, and returns the producer. */
+    private Producer<byte[], byte[]> beginIfNecessary() {
+        Producer<byte[], byte[]> open = producer();
+        Exception failure = sent.failure();
+        if (failure != null) {
+            throw convert(failure);
+        }
+        if (!hasBegun) {
+            try {
+                open.beginTransaction();
+            } catch (KafkaException e) {
+                throw convert(e);
+            }
+            hasBegun = true;
+        }
+        return open;
+    }
+
+    private RuntimeException convert(Exception failure) {
+        return owner != Owner.STANDALONE
+                ? KafkaFailure.ofMember(settings, transactionalId, failure)
+                : KafkaFailure.ofWrite(settings, transactionalId, failure);
+    }
+
+    @Override
+    public void offsets(Map<TopicPartition, Long> nextOffsets) {
+        offsets.putAll(nextOffsets);
+        hasNewOffsets |= !nextOffsets.isEmpty();
+    }
+
+    @Override
+    public void unchangedOffsets(Map<TopicPartition, Long> same) {
+        offsets.putAll(same);
+    }
+
+    /** Returns 0, because the producer sends records on its own and limits its buffer by {@code buffer.memory}. */
+    @Override
+    public long bufferedBytes() {
+        return 0;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> commit() {
+        if (offsets.isEmpty() && !hasBegun) {
+            return Map.of();
+        }
+        try {
+            Producer<byte[], byte[]> open = beginIfNecessary();
+            if (!offsets.isEmpty()) {
+                open.sendOffsetsToTransaction(KafkaOffsets.of(offsets), member.get());
+            }
+            open.commitTransaction();
+        } catch (KafkaException e) {
+            resolveLostResponse(e);
+        }
+        hasBegun = false;
+        Map<TopicPartition, Long> ends = sent.ends();
+        clear();
+        return ends;
+    }
+
+    private void clear() {
+        sent.clear();
+        offsets.clear();
+        hasNewOffsets = false;
+    }
+
+    /**
+     * Determines whether a commit has succeeded although its response was lost. Returns if it has, and throws an
+     * exception otherwise.
+     *
+     * <p>A commit with unchanged offsets cannot be identified by them, so it is treated as failed. No record is
+     * processed twice in this case, and the changelogs show whether the other writes took place.
+     */
+    private void resolveLostResponse(KafkaException failure) {
+        RuntimeException meaning = convert(failure);
+        if (!(meaning instanceof CommitFailure)) {
+            throw meaning;
+        }
+        // Closing with a timeout would wait for the response.
+        producer().close(Duration.ZERO);
+        // A new producer would fence an instance that has taken over, whose commits this one has not seen.
+        if (!hasNewOffsets || owner == Owner.ELECTED) {
+            throw meaning;
+        }
+        log.warn("{}. Checking whether the commit succeeded", meaning.getMessage());
+        open();
+        CommitOutcome outcome = CommitOutcome.of(offsets, cluster.committedOffsets(applicationId, offsets.keySet()));
+        log.warn("The result of the interrupted commit of {} is {}", transactionalId, outcome);
+        if (outcome == CommitOutcome.ABORTED) {
+            throw meaning;
+        }
+    }
+
+    @Override
+    public void abort() {
+        Producer<byte[], byte[]> open = producer;
+        if (open != null && hasBegun) {
+            try {
+                open.abortTransaction();
+            } catch (KafkaException | IllegalStateException e) {
+                log.info(
+                        "The transaction of {} could not be aborted ({}). The next producer with this id aborts it",
+                        transactionalId,
+                        e.getMessage());
+            }
+        }
+        hasBegun = false;
+        clear();
+    }
+
+    @Override
+    public void close() {
+        Producer<byte[], byte[]> open = producer;
+        producer = null;
+        if (open != null) {
+            open.close(CLOSE_TIMEOUT);
+        }
+    }
+}

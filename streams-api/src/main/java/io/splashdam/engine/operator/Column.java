@@ -1,0 +1,209 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.state.serde.SerdeMismatch;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the keys or the values of a batch. A row is a slice of bytes, an object, or null. A slice is deserialized when
+ * its object is requested for the first time.
+ *
+ * <p>Owned by the task's thread. All slices of a column lie in one array, which the column either owns ({@link
+ * #addBytes}) or borrows ({@link #borrow}).
+ */
+public final class Column {
+    private static final int NULL = -1;
+    private static final int OBJECT = -2;
+
+    private @Nullable Object[] objects;
+    private int[] at;
+    private int[] length;
+    private int count;
+
+    private byte[] bytes = {};
+    private @Nullable Serde<?> serde;
+    private final ByteSink own = new ByteSink(64);
+
+    /** Creates an empty column with capacity for the given number of rows. */
+    public Column(int rows) {
+        objects = new Object[rows];
+        at = new int[rows];
+        length = new int[rows];
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Removes all rows. */
+    public void clear() {
+        Arrays.fill(objects, 0, count, null);
+        count = 0;
+        own.clear();
+    }
+
+    private int newRow() {
+        if (count == length.length) {
+            int rows = count * 2;
+            objects = Arrays.copyOf(objects, rows);
+            at = Arrays.copyOf(at, rows);
+            length = Arrays.copyOf(length, rows);
+        }
+        return count++;
+    }
+
+    /**
+     * Sets the array in which the slices lie that are added from now on, and the serde that reads them. Must be called
+     * while the column has no slices.
+     */
+    public void borrow(byte[] bytes, @Nullable Serde<?> serde) {
+        this.bytes = bytes;
+        this.serde = serde;
+    }
+
+    /**
+     * Shares the bytes of {@code from}, so that its rows can be added with {@link #addRow}. They are valid until {@code
+     * from} changes.
+     */
+    public void borrow(Column from) {
+        borrow(from.bytes(), from.serde);
+    }
+
+    /** Sets the serde that reads the bytes that are added from now on. */
+    public void serde(@Nullable Serde<?> serde) {
+        this.serde = serde;
+    }
+
+    /** Returns the serde that reads the bytes, or null if the column has none. */
+    public @Nullable Serde<?> serde() {
+        return serde;
+    }
+
+    /** Adds a row that is null. */
+    public void addNull() {
+        // newRow may replace the arrays, so it must be called before they are read.
+        int row = newRow();
+        length[row] = NULL;
+    }
+
+    /** Adds an object, which is serialized only if its bytes are needed. It may be null. */
+    public void addObject(@Nullable Object object) {
+        int row = newRow();
+        objects[row] = object;
+        length[row] = object == null ? NULL : OBJECT;
+    }
+
+    /** Adds a slice of the borrowed bytes. */
+    public void addSlice(int sliceAt, int sliceLength) {
+        int row = newRow();
+        at[row] = sliceAt;
+        length[row] = sliceLength;
+    }
+
+    /** Adds a row and copies its bytes into the column's own array. */
+    public void addBytes(byte[] from, int fromAt, int fromLength) {
+        int row = newRow();
+        at[row] = own.size();
+        length[row] = fromLength;
+        own.write(from, fromAt, fromLength);
+        bytes = own.array();
+    }
+
+    /** Adds a row with a copy of the whole array, or a null row if the array is null. */
+    public void addBytesOrNull(byte @Nullable [] from) {
+        if (from == null) {
+            addNull();
+        } else {
+            addBytes(from, 0, from.length);
+        }
+    }
+
+    /** Adds a row of the column whose bytes are shared. */
+    public void addRow(Column from, int row) {
+        int to = newRow();
+        objects[to] = from.objects[row];
+        at[to] = from.at[row];
+        length[to] = from.length[row];
+    }
+
+    /** Returns true if the row is null. Does not deserialize it. */
+    public boolean isNull(int row) {
+        return length[row] == NULL;
+    }
+
+    /**
+     * Returns true if the row has bytes that {@code wanted} would write in the same way, so that they can be copied.
+     */
+    public boolean hasBytes(int row, Serde<?> wanted) {
+        return length[row] >= 0 && (serde == wanted || wanted.equals(serde));
+    }
+
+    /** Returns the array in which the slices lie. */
+    public byte[] bytes() {
+        return own.size() > 0 ? own.array() : bytes;
+    }
+
+    /** Returns the position of a row's slice in {@link #bytes}. */
+    public int at(int row) {
+        return at[row];
+    }
+
+    /** Returns the length of a row's slice in bytes. Negative if the row has no bytes. */
+    public int length(int row) {
+        return length[row];
+    }
+
+    /** Returns the size of the column's own bytes, without borrowed ones. */
+    public int ownBytes() {
+        return own.size();
+    }
+
+    /**
+     * Returns the row as an object, or null if the row is null.
+     *
+     * @throws UnreadableRecord if the serde cannot read the row's bytes
+     */
+    public @Nullable Object get(int row) {
+        Object object = objects[row];
+        if (object == null && length[row] >= 0) {
+            if (serde == null) {
+                throw new IllegalStateException("Expected a serde for a column of bytes, but found none");
+            }
+            object = read(serde, row);
+            objects[row] = object;
+        }
+        return object;
+    }
+
+    private Object read(Serde<?> with, int row) {
+        try {
+            return with.deserialize(bytes(), at[row], length[row]);
+        } catch (RuntimeException e) {
+            throw new UnreadableRecord(with, length[row], e);
+        }
+    }
+
+    /** Returns a copy of a row's bytes as they were read. Null if the row is null or was added as an object. */
+    public byte @Nullable [] copyOfBytes(int row) {
+        return length[row] < 0 ? null : Arrays.copyOfRange(bytes(), at[row], at[row] + length[row]);
+    }
+
+    /**
+     * Serializes a row with {@code wanted}. The row must not be null.
+     *
+     * @throws SerdeMismatch if the row's object has a type that {@code wanted} cannot write
+     */
+    public void serialize(int row, Serde<?> wanted, ByteSink into) {
+        if (hasBytes(row, wanted)) {
+            into.write(bytes(), at[row], length[row]);
+        } else {
+            Object object = get(row);
+            if (object == null) {
+                throw new IllegalStateException("Expected a row that is not null, but row " + row + " is");
+            }
+            SerdeMismatch.write(wanted, object, into);
+        }
+    }
+}

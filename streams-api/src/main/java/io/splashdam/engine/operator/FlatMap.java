@@ -1,0 +1,71 @@
+package io.splashdam.engine.operator;
+
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Maps each record to any number of records. */
+public final class FlatMap implements Operator {
+    private final Output output;
+    private final BiFunction<
+                    @Nullable Object,
+                    @Nullable Object,
+                    ? extends Iterable<? extends Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
+            mapper;
+    private final RecordBatch out = new RecordBatch();
+
+    private FlatMap(
+            Output output,
+            BiFunction<
+                            @Nullable Object,
+                            @Nullable Object,
+                            ? extends
+                                    Iterable<
+                                            ? extends
+                                                    Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
+                    mapper) {
+        this.output = output;
+        this.mapper = mapper;
+    }
+
+    /**
+     * Returns a factory for an operator that calls {@code mapper} with the key and value of each record. The mapper
+     * returns keys and values.
+     */
+    public static OperatorFactory of(
+            BiFunction<
+                            @Nullable Object,
+                            @Nullable Object,
+                            ? extends
+                                    Iterable<
+                                            ? extends
+                                                    Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
+                    mapper) {
+        return context -> new FlatMap(context.output(), mapper);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        out.clear();
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            for (Map.Entry<? extends @Nullable Object, ? extends @Nullable Object> mapped :
+                    mapper.apply(in.keys().get(row), in.values().get(row))) {
+                out.keys().addObject(mapped.getKey());
+                out.values().addObject(mapped.getValue());
+                out.endRowLike(in, row);
+                if (out.isFull()) {
+                    output.forward(out);
+                    out.clear();
+                }
+            }
+        }
+        output.forward(out);
+    }
+
+    @Override
+    public void afterFailure() {
+        output.forward(out);
+        out.clear();
+    }
+}

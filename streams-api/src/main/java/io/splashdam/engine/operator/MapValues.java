@@ -1,0 +1,41 @@
+package io.splashdam.engine.operator;
+
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces the value of each record. Keys, timestamps and headers are shared with the input batch. */
+public final class MapValues implements Operator {
+    private final Output output;
+    private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> mapper;
+    private final boolean needsKeys;
+    private final RecordBatch out = new RecordBatch();
+
+    private MapValues(
+            Output output, BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> mapper, boolean needsKeys) {
+        this.output = output;
+        this.mapper = mapper;
+        this.needsKeys = needsKeys;
+    }
+
+    /**
+     * Returns a factory for an operator that calls {@code mapper} with the key and value of each record. The mapper
+     * returns the new value.
+     *
+     * @param needsKeys false if the mapper does not use the key; it then gets null, and keys are not deserialized
+     */
+    public static OperatorFactory of(
+            BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> mapper, boolean needsKeys) {
+        return context -> new MapValues(context.output(), mapper, needsKeys);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        out.shareAllButValues(in);
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            Object key = needsKeys ? in.keys().get(row) : null;
+            out.values().addObject(mapper.apply(key, in.values().get(row)));
+        }
+        output.forward(out);
+    }
+}

@@ -1,0 +1,83 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.engine.stores.SharedStore;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.serde.Serde;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives an operator access to its task. Each operator gets its context when the task is built. */
+public interface OperatorContext {
+    /** Returns the name of the operator's node in the topology. */
+    String name();
+
+    /** Returns the id of the application, which is also the id of its consumer group. */
+    String applicationId();
+
+    /** Returns the settings of the application as they were given. */
+    Map<String, Object> appConfigs();
+
+    /** Returns the task id in Kafka Streams' form, for example {@code 0_1}. */
+    String taskId();
+
+    /** Returns the partition that the task processes. */
+    int partition();
+
+    /** Returns the output to the downstream operators. */
+    Output output();
+
+    /** Returns a store that is connected to the node. */
+    KeyValueStore store(String name);
+
+    /**
+     * Returns the global store of this name, or null if there is none. Every node may read global stores without being
+     * connected to them.
+     */
+    @Nullable
+    SharedStore sharedStore(String name);
+
+    /** Returns an object that the operators of one task share. The first call with a name creates the object. */
+    <T> T shared(String name, Supplier<T> factory);
+
+    /** Returns the serde of a store's keys, or the application's default. */
+    Serde<?> storeKeySerde(String name);
+
+    /** Returns the serde of a store's values, or the application's default. */
+    Serde<?> storeValueSerde(String name);
+
+    /** Returns the window size of a window store in milliseconds. */
+    long storeWindowSizeMs(String name);
+
+    /** Returns the task's stream time and the position of the current record. */
+    TaskProgress progress();
+
+    /** Returns the scheduled punctuations of the task. */
+    Punctuations punctuations();
+
+    /** Returns the thread that runs the task. */
+    TaskThread thread();
+
+    /**
+     * Returns the handler for exceptions that the user's code throws while it processes a record other than the current
+     * one. Null if such an exception stops the application.
+     */
+    @Nullable
+    OperatorFailureHandler failureHandler();
+
+    /**
+     * Returns true if a table forwards only the last value of each key per commit, and false if it forwards every
+     * update.
+     */
+    boolean isCaching();
+
+    /**
+     * Returns {@code chosen}, or the application's default serde if it is null.
+     *
+     * @throws RuntimeException if there is neither; the message says which setting to use
+     */
+    Serde<?> keySerde(@Nullable Serde<?> chosen);
+
+    /** Returns {@code chosen}, or the application's default serde for values if it is null. */
+    Serde<?> valueSerde(@Nullable Serde<?> chosen);
+}

@@ -1,0 +1,49 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.engine.topology.OperatorSpec;
+
+/** Creates the operator of a processor node, once per task. */
+@FunctionalInterface
+public interface OperatorFactory extends OperatorSpec {
+    /** Creates the operator of one task. */
+    Operator create(OperatorContext context);
+
+    /** Returns a factory for operators that never run the user's code. */
+    static OperatorFactory withoutUserCode(OperatorFactory plain) {
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return plain.create(context);
+            }
+
+            @Override
+            public boolean runsUserCode() {
+                return false;
+            }
+        };
+    }
+
+    /**
+     * Returns true if the operator needs exact stream time or the position of the current record. Its task then
+     * processes one record at a time.
+     */
+    default boolean needsExactStreamTime() {
+        return false;
+    }
+
+    /**
+     * Returns true if the operator runs the user's code. A {@link OperatorFailureHandler} then passes it one row at a
+     * time.
+     */
+    default boolean runsUserCode() {
+        return true;
+    }
+
+    /**
+     * Returns true if the operator only checks whether a value is null. Records that are repartitioned in memory before
+     * this operator then do not need to carry their values.
+     */
+    default boolean ignoresValues() {
+        return false;
+    }
+}

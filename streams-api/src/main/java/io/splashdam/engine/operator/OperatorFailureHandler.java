@@ -1,0 +1,54 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.state.StateException;
+import io.splashdam.state.serde.SerdeMismatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a task continues after an operator has thrown an exception. If a task has such a handler, operators
+ * that run the user's code get one row at a time. Only the failed row is then skipped, and all other rows are processed
+ * exactly once.
+ *
+ * <p>Owned by the task's thread.
+ */
+public interface OperatorFailureHandler {
+    /**
+     * Handles an exception that an operator threw for a row. Returns normally if the row is to be skipped.
+     *
+     * @throws OperatorFailure if the application is to stop
+     */
+    void handleFailure(String operator, RecordBatch in, int row, RuntimeException cause);
+
+    /**
+     * Handles an exception that a punctuation threw. Returns normally if the task is to continue.
+     *
+     * @throws OperatorFailure if the application is to stop
+     */
+    void handlePunctuationFailure(String operator, RuntimeException cause);
+
+    /**
+     * Returns true if the exception is caused by the topology or a store, and not by the record. Examples are an object
+     * that its serde cannot write, a function that expects another type, or a failed store. Such an exception always
+     * stops the application.
+     */
+    static boolean isFatal(RuntimeException cause) {
+        return cause instanceof ClassCastException
+                || cause instanceof SerdeMismatch
+                || cause instanceof UnreadableRecord
+                || cause instanceof StateException;
+    }
+
+    /** Runs a punctuation. Its exceptions go to the handler, or stop the application if there is none. */
+    static void run(@Nullable OperatorFailureHandler operatorFailureHandler, String operator, Runnable punctuation) {
+        try {
+            punctuation.run();
+        } catch (OperatorFailure e) {
+            throw e;
+        } catch (RuntimeException e) {
+            if (operatorFailureHandler == null) {
+                throw new OperatorFailure(operator, OperatorFailure.NO_ORIGIN, e);
+            }
+            operatorFailureHandler.handlePunctuationFailure(operator, e);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.splashdam.engine.operator;
+
+/** Forwards batches unchanged. Used where streams are merged and where a table is converted to a stream. */
+public final class PassThrough implements Operator {
+    private final Output output;
+
+    private PassThrough(Output output) {
+        this.output = output;
+    }
+
+    /** Returns a factory for the operator. */
+    public static OperatorFactory factory() {
+        return OperatorFactory.withoutUserCode(context -> new PassThrough(context.output()));
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        output.forward(in);
+    }
+}

@@ -1,0 +1,29 @@
+package io.splashdam.engine.operator;
+
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the user's function for each record, then forwards the batch unchanged. */
+public final class Peek implements Operator {
+    private final Output output;
+    private final BiConsumer<@Nullable Object, @Nullable Object> action;
+
+    private Peek(Output output, BiConsumer<@Nullable Object, @Nullable Object> action) {
+        this.output = output;
+        this.action = action;
+    }
+
+    /** Returns a factory for an operator that calls {@code action} with the key and value of each record. */
+    public static OperatorFactory of(BiConsumer<@Nullable Object, @Nullable Object> action) {
+        return context -> new Peek(context.output(), action);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            action.accept(in.keys().get(row), in.values().get(row));
+        }
+        output.forward(in);
+    }
+}

@@ -1,0 +1,14 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.engine.topology.SourceTimestampExtractor;
+
+/** Extracts the timestamps of a source's records. All tasks use the same instance. */
+@FunctionalInterface
+public interface RowTimestampExtractor extends SourceTimestampExtractor {
+    /**
+     * Returns the timestamp of a record in milliseconds since 1970. The record is dropped if the result is negative.
+     *
+     * @param partitionTimeMs the highest timestamp of the partition's earlier records, or -1 for the first record
+     */
+    long timeMs(String topic, int partition, long offset, RecordBatch batch, int row, long partitionTimeMs);
+}

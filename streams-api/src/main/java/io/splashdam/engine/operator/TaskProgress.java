@@ -1,0 +1,176 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
+import io.splashdam.engine.time.CombinedWatermark;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the progress of a task: its stream time, the wall clock, and the position of the record that is being
+ * processed.
+ *
+ * <p>Owned by the task's thread. Stream time is exact only in tasks that process one record at a time ({@link
+ * OperatorFactory#needsExactStreamTime}). Other tasks do not maintain it.
+ */
+public final class TaskProgress {
+    /** The stream time before the first record, and the offset of a record that has none. */
+    public static final long NONE = -1;
+
+    private final @Nullable CombinedWatermark watermarks;
+    private long streamTimeMs = NONE;
+    private long wallClockMs;
+    private String topic = "";
+    private int partition;
+    private long baseOffset = NONE;
+    private ParentRecord parentRecord = new ParentRecord("");
+    private boolean isCommitRequested;
+    private long droppedCount;
+    private @Nullable RecordBatch currentBatch;
+
+    /** Creates the progress of a task that does not use watermarks. */
+    public TaskProgress() {
+        this(null);
+    }
+
+    /**
+     * Creates the state of a task that has not processed any records.
+     *
+     * @param watermarks the inputs of the task's watermark; null if time advances with the timestamps of the records
+     */
+    public TaskProgress(@Nullable CombinedWatermark watermarks) {
+        this.watermarks = watermarks;
+    }
+
+    /**
+     * Returns true if event time advances with watermarks ({@link Operator#onWatermark}), and false if it advances with
+     * the timestamps of the records.
+     */
+    public boolean usesWatermarks() {
+        return watermarks != null;
+    }
+
+    /** Returns the inputs from which the task's watermark is computed. */
+    public CombinedWatermark watermarks() {
+        if (watermarks == null) {
+            throw new IllegalStateException("Expected a task that uses watermarks, but it uses stream time");
+        }
+        return watermarks;
+    }
+
+    /**
+     * Returns the highest timestamp of the task's records so far, or the task's watermark, in milliseconds. Returns
+     * {@link #NONE} before the first record.
+     */
+    public long streamTimeMs() {
+        return streamTimeMs;
+    }
+
+    /**
+     * Advances stream time to the timestamp of a record that has entered the task. Has no effect if the task uses
+     * watermarks.
+     */
+    public void advanceStreamTime(long timestampMs) {
+        if (watermarks == null) {
+            streamTimeMs = Math.max(streamTimeMs, timestampMs);
+        }
+    }
+
+    /** Advances stream time to the task's watermark. */
+    public void onWatermark(long watermarkMs) {
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+    }
+
+    /**
+     * Returns the stream time of an operator after it has received a record. The time does not change if the task uses
+     * watermarks.
+     */
+    public long streamTimeAfter(long timeMs, long timestampMs) {
+        return watermarks == null ? Math.max(timeMs, timestampMs) : timeMs;
+    }
+
+    /** Returns the wall-clock time, in milliseconds since 1970, at which the task was last updated. */
+    public long wallClockMs() {
+        return wallClockMs;
+    }
+
+    /** Sets the wall-clock time, in milliseconds since 1970. */
+    public void wallClock(long nowMs) {
+        wallClockMs = nowMs;
+    }
+
+    /**
+     * Sets the position of the batch that is being processed. {@link RecordBatch#origin} is relative to {@code
+     * baseOffset}.
+     */
+    public void beginBatch(String topic, int partition, long baseOffset) {
+        this.topic = topic;
+        this.partition = partition;
+        this.baseOffset = baseOffset;
+        this.parentRecord = new ParentRecord("");
+    }
+
+    /** Returns the record from which the current records were derived; see {@link DerivedRecordNumbers}. */
+    public ParentRecord parentRecord() {
+        return parentRecord;
+    }
+
+    /** Sets the record from which all records are derived that are forwarded from now on. */
+    public void parentRecord(ParentRecord record) {
+        parentRecord = record;
+    }
+
+    /** Returns the batch that entered the task and is being processed. Null between batches. */
+    public @Nullable RecordBatch currentBatch() {
+        return currentBatch;
+    }
+
+    /** Sets the batch that entered the task. Null after it has been processed. */
+    public void currentBatch(@Nullable RecordBatch entered) {
+        currentBatch = entered;
+    }
+
+    /** Returns the topic of the current batch. */
+    public String topic() {
+        return topic;
+    }
+
+    /** Returns the partition of the current batch. */
+    public int partition() {
+        return partition;
+    }
+
+    /** Returns the offset of a row, or {@link #NONE} if the row came through an in-process repartition. */
+    public long offset(int origin) {
+        return baseOffset < 0 || origin < 0 ? NONE : baseOffset + origin;
+    }
+
+    /**
+     * Counts a record that was dropped because its window was closed, or because it lacked a key or value that the
+     * operator needs.
+     */
+    public void recordDropped() {
+        droppedCount++;
+    }
+
+    /**
+     * Returns the number of records dropped since the task was created, like Kafka Streams' metric {@code
+     * dropped-records-total}.
+     */
+    public long droppedCount() {
+        return droppedCount;
+    }
+
+    /** Requests a commit after the current batch. */
+    public void requestCommit() {
+        isCommitRequested = true;
+    }
+
+    /** Returns true if an operator has requested a commit since the last one. */
+    public boolean isCommitRequested() {
+        return isCommitRequested;
+    }
+
+    /** Called when a commit has begun. Resets the request. */
+    public void clearCommitRequest() {
+        isCommitRequested = false;
+    }
+}

@@ -1,0 +1,14 @@
+package io.splashdam.engine.operator;
+
+/**
+ * Represents the thread that runs a task. Operators use it to be called again when an asynchronous result is available.
+ */
+public interface TaskThread {
+    /** Returns the time of a monotonic clock in milliseconds. Its origin is arbitrary. */
+    long nowMs();
+
+    /**
+     * Wakes up the thread, so that it calls {@link DeferringOperator#forwardReady} soon. May be called by any thread.
+     */
+    void wakeup();
+}

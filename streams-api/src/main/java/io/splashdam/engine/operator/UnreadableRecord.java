@@ -1,0 +1,25 @@
+package io.splashdam.engine.operator;
+
+import io.splashdam.state.serde.Serde;
+
+/** Thrown when a serde cannot read the bytes of a record. */
+public final class UnreadableRecord extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final RuntimeException failure;
+
+    UnreadableRecord(Serde<?> serde, int bytes, RuntimeException failure) {
+        super(
+                bytes + " bytes cannot be read by "
+                        + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure
+                        + "; name the serde of the topic with Consumed, or skip such records with"
+                        + " deserialization.exception.handler",
+                failure);
+        this.failure = failure;
+    }
+
+    /** Returns the exception that the serde threw. */
+    public RuntimeException failure() {
+        return failure;
+    }
+}

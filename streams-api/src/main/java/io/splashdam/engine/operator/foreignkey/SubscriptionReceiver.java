@@ -1,0 +1,54 @@
+package io.splashdam.engine.operator.foreignkey;
+
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.foreignkey.SubscriptionMessage.Instruction;
+
+/** Stores and deletes subscriptions on the right side of the join, and forwards them. Owned by the task's thread. */
+public final class SubscriptionReceiver implements Operator {
+    private final Output output;
+    private final TaskProgress taskProgress;
+    private final SubscriptionStore subscriptions;
+    private final RecordBatch out = new RecordBatch();
+
+    private SubscriptionReceiver(OperatorContext context, ForeignKeyJoin join) {
+        this.output = context.output();
+        this.taskProgress = context.progress();
+        this.subscriptions = new SubscriptionStore(context, join);
+    }
+
+    /** Returns a factory for the operator. */
+    public static OperatorFactory of(ForeignKeyJoin join) {
+        return context -> new SubscriptionReceiver(context, join);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        out.clear();
+        out.keys().borrow(in.keys());
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            if (!(in.values().get(row) instanceof SubscriptionMessage subscription)) {
+                throw new IllegalStateException("Expected a subscription, but found none");
+            }
+            boolean hasKey = !in.keys().isNull(row);
+            if (!hasKey && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE) {
+                taskProgress.recordDropped();
+                continue;
+            }
+            if (hasKey && subscription.instruction().isDeletion()) {
+                subscriptions.delete(in.keys(), row, subscription);
+            } else if (hasKey) {
+                subscriptions.put(in.keys(), row, subscription, in.timestampMs(row));
+            }
+            out.keys().addRow(in.keys(), row);
+            out.values().addObject(subscription);
+            out.endRowLike(in, row);
+        }
+        output.forward(out);
+    }
+}

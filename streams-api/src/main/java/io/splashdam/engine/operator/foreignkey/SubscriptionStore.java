@@ -1,0 +1,73 @@
+package io.splashdam.engine.operator.foreignkey;
+
+import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateCursor;
+import io.splashdam.state.serde.Serde;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The subscriptions of a foreign-key join: for each row of the right table, the rows of the left table that refer to
+ * it.
+ *
+ * <pre>
+ *   key  4: length of the foreign key | foreign key | left key    value   8: time | {@link SubscriptionMessage}
+ * </pre>
+ *
+ * <p>Owned by the task's thread.
+ */
+final class SubscriptionStore {
+    private final KeyValueStore store;
+    private final Serde<?> foreignKeySerde;
+    private final ByteSink bytes = new ByteSink(256);
+
+    SubscriptionStore(OperatorContext context, ForeignKeyJoin join) {
+        this.store = context.store(join.store());
+        this.foreignKeySerde = context.keySerde(join.foreignKeySerde());
+    }
+
+    private byte[] key(Column foreignKeys, int row, byte[] primaryKey) {
+        bytes.clear();
+        foreignKeys.serialize(row, foreignKeySerde, bytes);
+        return ByteBuffer.allocate(Integer.BYTES + bytes.size() + primaryKey.length)
+                .putInt(bytes.size())
+                .put(bytes.array(), 0, bytes.size())
+                .put(primaryKey)
+                .array();
+    }
+
+    void put(Column foreignKeys, int row, SubscriptionMessage subscription, long timestampMs) {
+        byte[] key = key(foreignKeys, row, subscription.primaryKey());
+        bytes.clear();
+        bytes.writeLong(timestampMs);
+        SubscriptionMessage.MessageSerde.INSTANCE.serialize(subscription, bytes);
+        store.put(store.slot(key, 0, key.length), bytes.array(), 0, bytes.size());
+    }
+
+    void delete(Column foreignKeys, int row, SubscriptionMessage subscription) {
+        store.delete(key(foreignKeys, row, subscription.primaryKey()));
+    }
+
+    /** Returns the subscriptions for the foreign key of a row, in the order of the bytes of the left keys. */
+    List<SubscriptionMessage> of(Column foreignKeys, int row) {
+        byte[] prefix = key(foreignKeys, row, new byte[0]);
+        List<SubscriptionMessage> found = new ArrayList<>();
+        try (StateCursor cursor = store.range(prefix, null)) {
+            while (cursor.next() && startsWith(cursor.key(), prefix)) {
+                byte[] value = cursor.value();
+                found.add(SubscriptionMessage.MessageSerde.INSTANCE.deserialize(
+                        value, Long.BYTES, value.length - Long.BYTES));
+            }
+        }
+        return found;
+    }
+
+    private static boolean startsWith(byte[] key, byte[] prefix) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+}

@@ -1,0 +1,237 @@
+package io.splashdam.engine.operator.join;
+
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.OperatorFailureHandler;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.StoredRow;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateCursor;
+import io.splashdam.state.serde.Serde;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays the records of a stream before they are joined with a versioned table, so that late changes of the table are
+ * taken into account (KIP-923). A record is joined when stream time has passed its timestamp by {@code graceMs}.
+ * Records are joined in the order of their timestamps and keys. A record that arrives after this delay is joined at
+ * once.
+ *
+ * <pre>
+ *   held record    time:8 key number:4   ─► headers value
+ *   progress       -1:8                  ─► stream time:8 number:4
+ * </pre>
+ *
+ * <p>Owned by the task's thread. The delayed records are kept in the store, not on the heap.
+ */
+public final class GraceBuffer implements Operator {
+    private static final int NUMBER_BYTES = Integer.BYTES;
+    private static final byte[] MARK = {-1, -1, -1, -1, -1, -1, -1, -1};
+
+    private final String name;
+    private final @Nullable OperatorFailureHandler operatorFailureHandler;
+    private final Operator join;
+    private final KeyValueStore store;
+    private final Serde<?> keySerde;
+    private final Serde<?> valueSerde;
+    private final long graceMs;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final RecordBatch out = new RecordBatch();
+    private final RecordBatch alone = new RecordBatch();
+    private boolean isRestored;
+    private long streamTimeMs = TaskProgress.NONE;
+    private int number;
+    /** No delayed record has a timestamp before this one. */
+    private long firstHeldMs;
+
+    private GraceBuffer(OperatorContext context, GraceConfig held, Operator join) {
+        this.name = context.name();
+        this.operatorFailureHandler = context.failureHandler();
+        this.join = join;
+        this.store = context.store(held.store());
+        this.keySerde = context.keySerde(held.keySerde());
+        this.valueSerde = context.valueSerde(held.valueSerde());
+        this.graceMs = held.graceMs();
+        clear();
+    }
+
+    /**
+     * Describes the store of the delayed records and the length of the delay. If a serde is null, the application's
+     * default is used.
+     */
+    public record GraceConfig(
+            String store,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            long graceMs) {}
+
+    /**
+     * Returns a factory for an operator that delays the records of a join.
+     *
+     * @param join the join, which gets the records after the delay
+     */
+    public static OperatorFactory of(GraceConfig held, OperatorFactory join) {
+        return context -> new GraceBuffer(context, held, join.create(context));
+    }
+
+    private void clear() {
+        out.clear();
+        out.keys().serde(keySerde);
+        out.values().serde(valueSerde);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        restore();
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            boolean isWhole = !in.keys().isNull(row) && !in.values().isNull(row);
+            if (!isWhole || in.timestampMs(row) < streamTimeMs - graceMs) {
+                forwardAtOnce(in, row);
+            } else {
+                hold(in, row);
+                release();
+            }
+            if (out.isFull()) {
+                forward();
+            }
+        }
+        forward();
+        writeMark();
+    }
+
+    @Override
+    public boolean endInput() {
+        restore();
+        boolean hasForwarded = false;
+        if (streamTimeMs != TaskProgress.NONE) {
+            streamTimeMs += graceMs;
+            release();
+            hasForwarded = out.count() > 0;
+            forward();
+            writeMark();
+        }
+        return hasForwarded;
+    }
+
+    private void forward() {
+        if (out.count() > 0) {
+            if (operatorFailureHandler == null) {
+                join.process(out);
+            } else {
+                forwardGuarded(operatorFailureHandler);
+            }
+            clear();
+        }
+    }
+
+    /**
+     * Passes the records to the join one by one. If the joiner throws an exception, the record that it was called with
+     * is skipped, not the record whose arrival ended the delay.
+     */
+    private void forwardGuarded(OperatorFailureHandler decides) {
+        for (int row = 0; row < out.count(); row++) {
+            alone.viewRow(out, row);
+            try {
+                join.process(alone);
+            } catch (OperatorFailure e) {
+                throw e;
+            } catch (RuntimeException e) {
+                decides.handleFailure(name, alone, 0, e);
+            }
+        }
+    }
+
+    private void forwardAtOnce(RecordBatch in, int row) {
+        out.keys().addObject(in.keys().get(row));
+        out.values().addObject(in.values().get(row));
+        out.endRowLike(in, row);
+    }
+
+    private void hold(RecordBatch in, int row) {
+        long timeMs = in.timestampMs(row);
+        streamTimeMs = Math.max(streamTimeMs, timeMs);
+        firstHeldMs = Math.min(firstHeldMs, timeMs);
+        number = (number + 1) & Integer.MAX_VALUE;
+        key.clear();
+        key.writeLong(timeMs);
+        in.keys().serialize(row, keySerde, key);
+        key.writeInt(number);
+        value.clear();
+        StoredRow.writeHeaders(in.headers(row), value);
+        in.values().serialize(row, valueSerde, value);
+        store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
+    }
+
+    private void release() {
+        long dueMs = streamTimeMs - graceMs;
+        if (firstHeldMs > dueMs) {
+            return;
+        }
+        List<byte[]> released = new ArrayList<>();
+        try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), time(dueMs + 1))) {
+            while (cursor.next()) {
+                released.add(cursor.key());
+                release(cursor.key(), cursor.value());
+            }
+        }
+        released.forEach(store::delete);
+        // More records with exactly this timestamp may arrive.
+        firstHeldMs = dueMs;
+    }
+
+    private void release(byte[] held, byte[] content) {
+        ByteBuffer in = ByteBuffer.wrap(content);
+        List<Header> headers = StoredRow.readHeaders(in);
+        out.keys().addBytes(held, Long.BYTES, held.length - Long.BYTES - NUMBER_BYTES);
+        out.values().addBytes(content, in.position(), in.remaining());
+        out.endRow(ByteBuffer.wrap(held).getLong(), OperatorFailure.NO_ORIGIN);
+        out.setLastHeaders(headers);
+    }
+
+    private static byte[] time(long timeMs) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(timeMs).array();
+    }
+
+    /** Restores the stream time of an earlier run from the store. */
+    private void restore() {
+        if (isRestored) {
+            return;
+        }
+        isRestored = true;
+        byte[] mark = store.get(MARK);
+        if (mark != null) {
+            streamTimeMs = ByteBuffer.wrap(mark).getLong();
+            number = ByteBuffer.wrap(mark).getInt(Long.BYTES);
+        }
+    }
+
+    private void writeMark() {
+        byte[] mark = ByteBuffer.allocate(Long.BYTES + NUMBER_BYTES)
+                .putLong(streamTimeMs)
+                .putInt(number)
+                .array();
+        if (!Arrays.equals(mark, store.get(MARK))) {
+            store.put(MARK, mark);
+        }
+    }
+
+    @Override
+    public void flush() {
+        join.flush();
+    }
+
+    @Override
+    public void close() {
+        join.close();
+    }
+}

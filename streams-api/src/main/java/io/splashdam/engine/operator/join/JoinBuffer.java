@@ -1,0 +1,115 @@
+package io.splashdam.engine.operator.join;
+
+import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.LateRecords;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.WindowStore;
+import io.splashdam.state.serde.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards the records of one side of a stream-stream join, and stores them for the other side. Records without a key
+ * or a value are only forwarded, because no record can be joined with them.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class JoinBuffer implements Operator {
+    private final Output output;
+    private final WindowStore store;
+    private final TaskProgress taskProgress;
+    private final LateRecords late;
+    private final long retentionMs;
+    private final Serde<?> keySerde;
+    private final Serde<?> valueSerde;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+
+    /**
+     * Describes the store of one side of the join.
+     *
+     * @param keySerde the serde of the keys; null for the application's default
+     * @param valueSerde the serde of the values; null for the application's default
+     */
+    public record Side(
+            String store,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde) {}
+
+    private JoinBuffer(OperatorContext context, Side side, boolean isLateKept) {
+        this.output = context.output();
+        this.store = new WindowStore(context.store(side.store()));
+        this.taskProgress = context.progress();
+        this.late = LateRecords.of(context, isLateKept);
+        this.retentionMs = context.store(side.store()).spec().shape().retentionMs();
+        if (taskProgress.usesWatermarks()) {
+            store.useWatermarks();
+        }
+        this.keySerde = context.keySerde(side.keySerde());
+        this.valueSerde = context.valueSerde(side.valueSerde());
+    }
+
+    /**
+     * Returns a factory for one side of a join.
+     *
+     * @param isLateKept true if records that are too late for the store go to a node of their own; see {@link
+     *     LateRecords}
+     */
+    public static OperatorFactory of(Side side, boolean isLateKept) {
+        return context -> new JoinBuffer(context, side, isLateKept);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        output.forward(in);
+        for (int row = 0; row < in.count(); row++) {
+            if (in.keys().isNull(row)) {
+                continue;
+            }
+            if (in.values().isNull(row) && taskProgress.usesWatermarks()) {
+                continue;
+            }
+            if (in.values().isNull(row)) {
+                store.advance(in.timestampMs(row));
+            } else {
+                in.currentRow(row);
+                put(in, row);
+            }
+        }
+    }
+
+    private void put(RecordBatch in, int row) {
+        Column keys = in.keys();
+        Column values = in.values();
+        boolean isKeyReady = keys.hasBytes(row, keySerde);
+        boolean isValueReady = values.hasBytes(row, valueSerde);
+        if (!isKeyReady) {
+            key.clear();
+            keys.serialize(row, keySerde, key);
+        }
+        if (!isValueReady) {
+            value.clear();
+            values.serialize(row, valueSerde, value);
+        }
+        store.put(
+                isKeyReady ? keys.bytes() : key.array(),
+                isKeyReady ? keys.at(row) : 0,
+                isKeyReady ? keys.length(row) : key.size(),
+                in.timestampMs(row),
+                isValueReady ? values.bytes() : value.array(),
+                isValueReady ? values.at(row) : 0,
+                isValueReady ? values.length(row) : value.size());
+        long closedUpToMs = store.streamTimeMs() - retentionMs;
+        if (in.timestampMs(row) <= closedUpToMs) {
+            // The record was joined with the stored records of the other side, but later records of that side will not
+            // find it.
+            late.addMissedWindow(in.timestampMs(row), in.timestampMs(row));
+        }
+        late.finishRecord(in, row, false, closedUpToMs);
+    }
+}

@@ -1,0 +1,98 @@
+package io.splashdam.engine.operator.table;
+
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.RecordBatch;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Aggregates the records of each key into one value. If the user's function returns null, the key is deleted. */
+public final class Aggregate implements Operator {
+    private final TableState state;
+    private final @Nullable Supplier<?> initializer;
+    private final Fold fold;
+    private final boolean isFlushing;
+
+    private Aggregate(TableState state, @Nullable Supplier<?> initializer, Fold fold, boolean isFlushing) {
+        this.isFlushing = isFlushing;
+        this.state = state;
+        this.initializer = initializer;
+        this.fold = fold;
+    }
+
+    /**
+     * Represents the user's function. Returns the new aggregate of a key after one more record; {@code aggregate} is
+     * null if there is none yet.
+     */
+    @FunctionalInterface
+    public interface Fold {
+        /** Returns the new aggregate, or null to delete the key. */
+        @Nullable
+        Object apply(Object key, Object value, @Nullable Object aggregate);
+    }
+
+    /**
+     * Returns a factory for an aggregation that forwards all of its changes itself.
+     *
+     * @param initializer creates the first aggregate of a key; null if {@code fold} creates it
+     */
+    public static OperatorFactory of(
+            AggregateStore store, TableRequirements requirements, @Nullable Supplier<?> initializer, Fold fold) {
+        return of(store, requirements, initializer, fold, true);
+    }
+
+    /**
+     * Returns a factory for an aggregation.
+     *
+     * @param isFlushing false if another operator on the same store forwards its changes at a commit
+     */
+    public static OperatorFactory of(
+            AggregateStore store,
+            TableRequirements requirements,
+            @Nullable Supplier<?> initializer,
+            Fold fold,
+            boolean isFlushing) {
+        return context -> new Aggregate(new TableState(context, store, requirements), initializer, fold, isFlushing);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        int[] slots = state.slots(in);
+        for (int row = 0; row < in.count(); row++) {
+            if (slots[row] >= 0) {
+                in.currentRow(row);
+                state.expireIfDue(slots[row], in, row);
+                update(in, row, slots[row]);
+            }
+        }
+        state.forward();
+    }
+
+    private void update(RecordBatch in, int row, int slot) {
+        long timestampMs = Math.max(in.timestampMs(row), state.timestampMs(slot, Long.MIN_VALUE));
+        Object key = in.keys().get(row);
+        Object added = in.values().get(row);
+        if (key == null || added == null) {
+            throw new IllegalStateException("Expected key and value, but one of them is null");
+        }
+        Object aggregate = state.value(slot);
+        if (aggregate == null && initializer != null) {
+            aggregate = initializer.get();
+        }
+        state.copyOldValue(slot, aggregate);
+        state.put(slot, fold.apply(key, added, aggregate), timestampMs);
+        state.changed(slot, in, row, timestampMs);
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        return state.onWatermark(watermarkMs);
+    }
+
+    @Override
+    public void flush() {
+        if (isFlushing) {
+            state.flush();
+        }
+    }
+}

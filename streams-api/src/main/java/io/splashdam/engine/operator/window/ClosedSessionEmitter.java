@@ -1,0 +1,81 @@
+package io.splashdam.engine.operator.window;
+
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.state.SessionCursor;
+import io.splashdam.state.SessionStore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Forwards the final result of each session that has closed, ordered by end and key. The store keeps the time up to
+ * which this has been done, so that no result is forwarded again after a restart.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class ClosedSessionEmitter {
+    private static final Comparator<ClosedSession> ORDER = Comparator.comparingLong(ClosedSession::endMs)
+            .thenComparing(ClosedSession::key, Arrays::compareUnsigned)
+            .thenComparingLong(ClosedSession::startMs);
+
+    private final SessionStore store;
+    private final WindowedTable table;
+    private long emittedUpToMs = TaskProgress.NONE;
+    private boolean isRestored;
+
+    private record ClosedSession(byte[] key, long startMs, long endMs, byte[] stored, byte[] value) {}
+
+    ClosedSessionEmitter(SessionStore store, WindowedTable table) {
+        this.store = store;
+        this.table = table;
+    }
+
+    /**
+     * Forwards the results of all sessions that ended before {@code closedBeforeMs}. Called before a row is processed
+     * that has advanced stream time.
+     */
+    void emit(long closedBeforeMs, RecordBatch in, int row) {
+        emit(closedBeforeMs, in.origin(row), in.headers(row));
+    }
+
+    /**
+     * Forwards the results of all sessions that ended before {@code closedBeforeMs}. Called after a watermark has
+     * advanced time.
+     *
+     * @return true if results were forwarded
+     */
+    boolean emit(long closedBeforeMs) {
+        return emit(closedBeforeMs, OperatorFailure.NO_ORIGIN, List.of());
+    }
+
+    private boolean emit(long closedBeforeMs, int origin, List<Header> headers) {
+        if (!isRestored) {
+            isRestored = true;
+            emittedUpToMs = store.storedTimeMs();
+        }
+        long fromMs = Math.max(0, emittedUpToMs);
+        if (closedBeforeMs <= emittedUpToMs || closedBeforeMs - 1 < fromMs) {
+            return false;
+        }
+        List<ClosedSession> closed = new ArrayList<>();
+        try (SessionCursor cursor = store.findSessions(null, null, fromMs, Long.MAX_VALUE)) {
+            while (cursor.next()) {
+                if (cursor.endMs() < closedBeforeMs) {
+                    closed.add(new ClosedSession(
+                            cursor.key(), cursor.startMs(), cursor.endMs(), cursor.storedKey(), cursor.value()));
+                }
+            }
+        }
+        closed.sort(ORDER);
+        for (ClosedSession session : closed) {
+            table.emitFinal(session.stored(), session.value(), session.endMs(), origin, headers);
+        }
+        emittedUpToMs = closedBeforeMs;
+        store.storedTimeMs(closedBeforeMs);
+        return !closed.isEmpty();
+    }
+}

@@ -1,0 +1,81 @@
+package io.splashdam.engine.operator.window;
+
+import io.splashdam.engine.operator.Header;
+import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.table.TableState;
+import io.splashdam.state.WindowCursor;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.TimeWindows;
+import java.util.List;
+
+/**
+ * Forwards the final result of each time window that has closed, ordered by start and key. The store keeps the time up
+ * to which this has been done, so that no result is forwarded again after a restart.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class ClosedWindowEmitter {
+    private final WindowStore store;
+    private final WindowedTable table;
+    private final TimeWindows windows;
+    private long emittedUpToMs = TaskProgress.NONE;
+    private boolean isRestored;
+
+    ClosedWindowEmitter(WindowStore store, WindowedTable table, TimeWindows windows) {
+        this.store = store;
+        this.table = table;
+        this.windows = windows;
+    }
+
+    /**
+     * Forwards the results of all windows that end at {@code closedUpToMs} or earlier. Called before a row is processed
+     * that has advanced stream time.
+     */
+    void emit(long closedUpToMs, RecordBatch in, int row) {
+        emit(closedUpToMs, in.origin(row), in.headers(row));
+    }
+
+    /**
+     * Forwards the results of all windows that end at {@code closedUpToMs} or earlier. Called after a watermark has
+     * advanced time.
+     *
+     * @return true if results were forwarded
+     */
+    boolean emit(long closedUpToMs) {
+        return emit(closedUpToMs, OperatorFailure.NO_ORIGIN, List.of());
+    }
+
+    private boolean emit(long closedUpToMs, int origin, List<Header> headers) {
+        if (!isRestored) {
+            isRestored = true;
+            emittedUpToMs = store.storedTimeMs();
+        }
+        long lastMs = closedUpToMs - windows.size();
+        if (closedUpToMs <= emittedUpToMs || lastMs < 0) {
+            return false;
+        }
+        boolean isFirst = emittedUpToMs == TaskProgress.NONE;
+        long firstMs = isFirst ? 0 : Math.max(0, emittedUpToMs - windows.size()) + 1;
+        if (!isFirst && isSameWindows(firstMs - 1, lastMs)) {
+            return false;
+        }
+        boolean hasForwarded = false;
+        try (WindowCursor cursor = store.fetchAll(firstMs, lastMs)) {
+            while (cursor.next()) {
+                hasForwarded = true;
+                byte[] value = cursor.value();
+                table.emitFinal(cursor.storedKey(), value, TableState.readLong(value, 0), origin, headers);
+            }
+        }
+        emittedUpToMs = closedUpToMs;
+        store.storedTimeMs(closedUpToMs);
+        return hasForwarded;
+    }
+
+    private boolean isSameWindows(long oneMs, long otherMs) {
+        return windows.firstStartMs(oneMs) == windows.firstStartMs(otherMs)
+                && oneMs / windows.advanceMs() == otherMs / windows.advanceMs();
+    }
+}

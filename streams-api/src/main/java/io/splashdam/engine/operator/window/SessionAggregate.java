@@ -1,0 +1,231 @@
+package io.splashdam.engine.operator.window;
+
+import io.splashdam.engine.operator.LateRecords;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SessionStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.state.serde.SerdeMismatch;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.WindowedSerdes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates the records of each session into one value. A record whose timestamp is within the inactivity gap of
+ * existing sessions is merged with them into one session. The old sessions are then deleted, and the deletions are
+ * forwarded.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class SessionAggregate implements Operator {
+    private final WindowedTable table;
+    private final SessionStore store;
+    private final Serde<Object> valueSerde;
+    private final long gapMs;
+    private final long graceMs;
+    private final Folds folds;
+    private final LateRecords late;
+    private final TaskProgress taskProgress;
+    private final @Nullable ClosedSessionEmitter closed;
+    private final ByteSink value = new ByteSink(256);
+    private final SlotList slots = new SlotList();
+    private final List<ExistingSession> found = new ArrayList<>();
+    private long streamTimeMs = TaskProgress.NONE;
+
+    /**
+     * Holds the user's functions.
+     *
+     * @param initial returns the value of a session without records
+     * @param add adds a record to the value of a session
+     * @param merge merges the values of two sessions
+     */
+    public record Folds(Supplier<@Nullable Object> initial, WindowAggregate.Fold add, Merge merge) {}
+
+    /** Merges the values of two sessions. */
+    @FunctionalInterface
+    public interface Merge {
+        /** Returns the merged value. {@code one} is null if it is the value of a session without records. */
+        @Nullable
+        Object apply(Object key, @Nullable Object one, Object other);
+    }
+
+    private record ExistingSession(int slot, long startMs, long endMs, Object value) {}
+
+    // The topology determines the types. If they do not match, the exception names this operator.
+    @SuppressWarnings("unchecked")
+    private SessionAggregate(
+            OperatorContext context,
+            AggregateStore spec,
+            SessionWindows windows,
+            WindowedChanges changes,
+            Folds folds) {
+        Serde<?> keys = context.keySerde(spec.keySerde());
+        this.valueSerde = (Serde<Object>) context.valueSerde(spec.valueSerde());
+        this.table = new WindowedTable(
+                context, spec, keys, WindowedSerdes.sessionWindowedSerdeFrom(keys), valueSerde, changes);
+        this.store = new SessionStore(table.store());
+        this.gapMs = windows.inactivityGap();
+        store.keepIndex(gapMs);
+        this.graceMs = windows.gracePeriodMs();
+        this.folds = folds;
+        this.late = LateRecords.of(context, changes.isLateForwarded());
+        this.taskProgress = context.progress();
+        if (taskProgress.usesWatermarks()) {
+            store.useWatermarks();
+        }
+        this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
+    }
+
+    /** Returns a factory for an operator that keeps its sessions in {@code store}. */
+    public static OperatorFactory of(
+            AggregateStore store, SessionWindows windows, WindowedChanges changes, Folds folds) {
+        return context -> new SessionAggregate(context, store, windows, changes, folds);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        restoreTime();
+        for (int row = 0; row < in.count(); row++) {
+            if (in.keys().isNull(row)) {
+                taskProgress.recordDropped();
+            } else {
+                in.currentRow(row);
+                process(in, row);
+            }
+        }
+        table.forward();
+    }
+
+    /**
+     * Restores the time of an earlier run, so that closed sessions stay closed. Without watermarks, stream time is
+     * stored only when the input ends.
+     */
+    private void restoreTime() {
+        if (streamTimeMs == TaskProgress.NONE) {
+            streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+        }
+    }
+
+    private void process(RecordBatch in, int row) {
+        long timestampMs = in.timestampMs(row);
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        long closedBeforeMs = streamTimeMs - graceMs - gapMs;
+        if (closed != null) {
+            closed.emit(closedBeforeMs, in, row);
+        }
+        table.readKey(in, row);
+        byte[] keyBytes = table.copyOfKey();
+        find(keyBytes, timestampMs);
+        Object key = key(in, row);
+        long startMs = timestampMs;
+        long endMs = timestampMs;
+        Object aggregate = folds.initial().get();
+        for (ExistingSession session : found) {
+            aggregate = folds.merge().apply(key, aggregate, session.value());
+            startMs = Math.min(startMs, session.startMs());
+            endMs = Math.max(endMs, session.endMs());
+        }
+        if (endMs < closedBeforeMs || table.isExpired(endMs, store.streamTimeMs())) {
+            late.addMissedWindow(startMs, endMs);
+            late.finishRecord(in, row, false, closedBeforeMs);
+            return;
+        }
+        // The user's function may throw an exception, so it is called before anything is changed.
+        Object added = folds.add().apply(key, in.values().get(row), aggregate);
+        if (startMs != timestampMs || endMs != timestampMs) {
+            for (ExistingSession session : found) {
+                remove(keyBytes, session, in, row);
+            }
+        }
+        put(keyBytes, startMs, endMs, added, in, row);
+    }
+
+    private static Object key(RecordBatch in, int row) {
+        Object key = in.keys().get(row);
+        if (key == null) {
+            throw new IllegalStateException("Expected a key, but it is null");
+        }
+        return key;
+    }
+
+    private void find(byte[] key, long timestampMs) {
+        found.clear();
+        slots.clear();
+        store.find(key, timestampMs - gapMs, timestampMs + gapMs, slots);
+        KeyValueStore entries = table.store();
+        entries.load();
+        for (int i = 0; i < slots.count(); i++) {
+            int slot = slots.slot(i);
+            if (entries.isPresent(slot)) {
+                Object value =
+                        valueSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot));
+                found.add(new ExistingSession(slot, slots.discriminator(i), slots.timeMs(i), value));
+            }
+        }
+    }
+
+    private void remove(byte[] key, ExistingSession session, RecordBatch in, int row) {
+        table.copyOldValue(session.slot(), null);
+        store.remove(session.slot(), key, session.startMs(), session.endMs());
+        table.changedWithoutHeaders(session.slot(), session.endMs(), in, row);
+    }
+
+    private void put(byte[] key, long startMs, long endMs, @Nullable Object aggregate, RecordBatch in, int row) {
+        int slot = store.slot(key, startMs, endMs);
+        if (slot < 0) {
+            throw new IllegalStateException("Expected store " + table.store().name()
+                    + " to retain open sessions, but the session that ends at " + endMs
+                    + " has already expired at stream time " + streamTimeMs);
+        }
+        table.clearOldValue();
+        if (aggregate == null) {
+            store.remove(slot, key, startMs, endMs);
+        } else {
+            value.clear();
+            SerdeMismatch.write(valueSerde, aggregate, value);
+            table.store().put(slot, value.array(), 0, value.size());
+        }
+        table.changedWithoutHeaders(slot, endMs, in, row);
+    }
+
+    @Override
+    public void afterFailure() {
+        table.forward();
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
+        // The store may delete closed sessions only after their results have been forwarded.
+        store.advance(streamTimeMs);
+        table.forward();
+        return hasForwarded;
+    }
+
+    @Override
+    public boolean endInput() {
+        // A record could extend the latest session until one inactivity gap after its end.
+        long latestMs = store.latestEndMs();
+        return latestMs >= 0 && (onWatermark(latestMs + 2 * gapMs + graceMs + 1) | store.storeStreamTime());
+    }
+
+    @Override
+    public void flush() {
+        if (taskProgress.usesWatermarks()) {
+            store.storeStreamTime();
+        }
+        table.flush();
+    }
+}

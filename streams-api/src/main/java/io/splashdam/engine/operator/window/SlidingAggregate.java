@@ -1,0 +1,345 @@
+package io.splashdam.engine.operator.window;
+
+import io.splashdam.engine.operator.LateRecords;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.table.TableState;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.WindowStore;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.state.serde.SerdeMismatch;
+import io.splashdam.streams.kstream.SlidingWindows;
+import io.splashdam.streams.kstream.WindowedSerdes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates records in sliding windows (KIP-450). Each record defines two windows: one that ends at its timestamp, and
+ * one that begins just after it. The second one is created when it contains at least one record.
+ *
+ * <pre>
+ *   record at t     left window [t - difference, t]     right window [t + 1, t + 1 + difference]
+ * </pre>
+ *
+ * <p>Owned by the task's thread. The timestamp of a window is that of its latest record.
+ */
+public final class SlidingAggregate implements Operator {
+    private final WindowedTable table;
+    private final WindowStore store;
+    private final TaskProgress taskProgress;
+    private final LateRecords late;
+    private final Serde<Object> valueSerde;
+    private final WindowAggregate.Folding folding;
+    private final long differenceMs;
+    private final long graceMs;
+    private final @Nullable ClosedSlidingWindowEmitter closed;
+    private final ByteSink value = new ByteSink(256);
+    private final SlotList slots = new SlotList();
+    private final List<ExistingWindow> found = new ArrayList<>();
+    private final Set<Long> starts = new HashSet<>();
+    private long streamTimeMs = TaskProgress.NONE;
+
+    // State of the record that is being processed.
+    private byte[] keyBytes = {};
+    private long timestampMs;
+    private long closedBeforeMs;
+    /** True if at least one window has accepted the record. */
+    private boolean isTaken;
+
+    /** A window as it was before the current record. */
+    private record ExistingWindow(long startMs, long latestMs, Object aggregate) {}
+
+    // The topology determines the types. If they do not match, the exception names this operator.
+    @SuppressWarnings("unchecked")
+    private SlidingAggregate(
+            OperatorContext context,
+            AggregateStore spec,
+            SlidingWindows windows,
+            WindowedChanges changes,
+            WindowAggregate.Folding folding) {
+        Serde<?> keys = context.keySerde(spec.keySerde());
+        this.valueSerde = (Serde<Object>) context.valueSerde(spec.valueSerde());
+        this.table = new WindowedTable(
+                context,
+                spec,
+                keys,
+                WindowedSerdes.timeWindowedSerdeFrom(keys, windows.timeDifferenceMs()),
+                valueSerde,
+                changes);
+        this.store = new WindowStore(table.store());
+        this.taskProgress = context.progress();
+        this.late = LateRecords.of(context, changes.isLateForwarded());
+        this.folding = folding;
+        this.differenceMs = windows.timeDifferenceMs();
+        this.graceMs = windows.gracePeriodMs();
+        store.keepIndex(2 * differenceMs);
+        if (taskProgress.usesWatermarks()) {
+            store.useWatermarks();
+        }
+        this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
+    }
+
+    /** Returns a factory for an operator that keeps its windows in {@code store}. */
+    public static OperatorFactory of(
+            AggregateStore store, SlidingWindows windows, WindowedChanges changes, WindowAggregate.Folding folding) {
+        return context -> new SlidingAggregate(context, store, windows, changes, folding);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        restoreTime();
+        for (int row = 0; row < in.count(); row++) {
+            if (in.keys().isNull(row) || in.values().isNull(row)) {
+                taskProgress.recordDropped();
+            } else {
+                in.currentRow(row);
+                process(in, row);
+            }
+        }
+        table.forward();
+    }
+
+    /**
+     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, stream time is
+     * stored only when the input ends.
+     */
+    private void restoreTime() {
+        if (streamTimeMs == TaskProgress.NONE) {
+            streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+        }
+    }
+
+    private void process(RecordBatch in, int row) {
+        timestampMs = in.timestampMs(row);
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        closedBeforeMs = streamTimeMs - graceMs;
+        if (closed != null) {
+            closed.emit(closedBeforeMs, in, row);
+        }
+        if (timestampMs + 1 + differenceMs <= closedBeforeMs
+                || table.isExpired(Math.max(0, timestampMs - differenceMs), store.streamTimeMs())) {
+            late.addMissedWindow(timestampMs - differenceMs, timestampMs);
+            late.finishRecord(in, row, false, closedBeforeMs);
+            return;
+        }
+        table.readKey(in, row);
+        keyBytes = table.copyOfKey();
+        starts.clear();
+        isTaken = false;
+        if (timestampMs < differenceMs) {
+            processEarly(in, row);
+        } else {
+            processUsual(in, row);
+        }
+        late.finishRecord(in, row, isTaken, closedBeforeMs);
+    }
+
+    private void find(long fromMs) {
+        found.clear();
+        slots.clear();
+        store.find(keyBytes, 0, keyBytes.length, fromMs, timestampMs + 1, slots);
+        KeyValueStore entries = table.store();
+        entries.load();
+        for (int i = 0; i < slots.count(); i++) {
+            int slot = slots.slot(i);
+            if (entries.isPresent(slot)) {
+                int at = entries.valueAt(slot);
+                Object aggregate = valueSerde.deserialize(
+                        entries.arena(),
+                        at + TableState.TIMESTAMP_BYTES,
+                        entries.valueLength(slot) - TableState.TIMESTAMP_BYTES);
+                found.add(new ExistingWindow(slots.timeMs(i), TableState.readLong(entries.arena(), at), aggregate));
+            }
+        }
+    }
+
+    /**
+     * Updates the windows of a record whose left window begins at 0 or later. Visits the existing windows from the
+     * latest to the earliest one. The last one visited gives the timestamp of the previous record.
+     */
+    private void processUsual(RecordBatch in, int row) {
+        ExistingWindow left = null;
+        ExistingWindow right = null;
+        boolean isLeftThere = false;
+        boolean isRightThere = false;
+        long previousMs = TaskProgress.NONE;
+        find(Math.max(0, timestampMs - 2 * differenceMs));
+        for (int i = found.size() - 1; i >= 0; i--) {
+            ExistingWindow window = found.get(i);
+            long endMs = window.startMs() + differenceMs;
+            starts.add(window.startMs());
+            if (window.startMs() == timestampMs + 1) {
+                isRightThere = true;
+            } else if (endMs > timestampMs) {
+                right = right == null ? window : right;
+                update(window.startMs(), window, in, row);
+            } else if (endMs == timestampMs) {
+                isLeftThere = true;
+                update(window.startMs(), window, in, row);
+                if (window.latestMs() >= timestampMs) {
+                    // An earlier record with the same timestamp has already created all windows.
+                    return;
+                }
+                previousMs = window.latestMs();
+            } else {
+                left = window;
+                previousMs = window.latestMs();
+                break;
+            }
+        }
+        beginRightOf(previousMs, true, in, row);
+        if (!isLeftThere) {
+            boolean holdsPrevious = previousMs != TaskProgress.NONE && timestampMs - differenceMs <= previousMs;
+            Object aggregate = left != null && holdsPrevious
+                    ? left.aggregate()
+                    : folding.initial().get();
+            update(timestampMs - differenceMs, aggregate, timestampMs, in, row);
+        }
+        if (!isRightThere) {
+            beginRight(right, in, row);
+        }
+    }
+
+    /**
+     * Updates the windows of a record whose left window would begin before time 0. A single window that begins at 0
+     * replaces the left windows of all such records.
+     */
+    private void processEarly(RecordBatch in, int row) {
+        ExistingWindow first = null;
+        ExistingWindow right = null;
+        boolean isRightThere = false;
+        long previousMs = TaskProgress.NONE;
+        find(0);
+        for (ExistingWindow window : found) {
+            starts.add(window.startMs());
+            if (window.startMs() == 0) {
+                first = window;
+                previousMs = window.latestMs() < timestampMs ? window.latestMs() : TaskProgress.NONE;
+            } else if (window.startMs() <= timestampMs) {
+                right = window;
+                update(window.startMs(), window, in, row);
+            } else {
+                isRightThere = true;
+            }
+        }
+        if (right == null && first != null && first.latestMs() > timestampMs) {
+            right = first;
+        }
+        if (!isRightThere) {
+            beginRight(right, in, row);
+        }
+        beginRightOf(previousMs, false, in, row);
+        if (first == null) {
+            update(0, folding.initial().get(), timestampMs, in, row);
+        } else {
+            update(0, first, in, row);
+        }
+    }
+
+    /**
+     * Creates the right window of the previous record, if it does not exist yet. The current record is the first one in
+     * it.
+     */
+    private void beginRightOf(long previousMs, boolean isNearNeeded, RecordBatch in, int row) {
+        if (previousMs == TaskProgress.NONE || starts.contains(previousMs + 1)) {
+            return;
+        }
+        if (!isNearNeeded || previousMs + 1 + differenceMs >= timestampMs) {
+            update(previousMs + 1, folding.initial().get(), timestampMs, in, row);
+        }
+    }
+
+    /**
+     * Creates the right window of the current record, if later records exist. It has the same records as {@code later},
+     * which contains the current record and later ones.
+     */
+    private void beginRight(@Nullable ExistingWindow later, RecordBatch in, int row) {
+        if (later != null && later.latestMs() > timestampMs) {
+            table.clearOldValue();
+            put(timestampMs + 1, later.aggregate(), later.latestMs(), in, row);
+        }
+    }
+
+    private void update(long startMs, ExistingWindow window, RecordBatch in, int row) {
+        update(startMs, window.aggregate(), window.latestMs(), in, row);
+    }
+
+    private void update(long startMs, @Nullable Object aggregate, long latestMs, RecordBatch in, int row) {
+        if (startMs + differenceMs < closedBeforeMs) {
+            late.addMissedWindow(startMs, startMs + differenceMs);
+            return;
+        }
+        isTaken = true;
+        Object key = in.keys().get(row);
+        if (key == null) {
+            throw new IllegalStateException("Expected a key, but it is null");
+        }
+        Object next = folding.fold().apply(key, in.values().get(row), aggregate);
+        table.copyOldValue(slot(startMs), aggregate);
+        put(startMs, next, aggregate == null ? timestampMs : Math.max(timestampMs, latestMs), in, row);
+    }
+
+    private int slot(long startMs) {
+        int slot = store.slot(keyBytes, 0, keyBytes.length, startMs);
+        if (slot < 0) {
+            throw new IllegalStateException("Expected store " + table.store().name()
+                    + " to retain open windows, but the window that starts at " + startMs
+                    + " has already expired at stream time " + streamTimeMs);
+        }
+        table.store().load();
+        return slot;
+    }
+
+    private void put(long startMs, @Nullable Object aggregate, long latestMs, RecordBatch in, int row) {
+        KeyValueStore entries = table.store();
+        int slot = slot(startMs);
+        if (aggregate == null) {
+            entries.delete(slot);
+        } else {
+            value.clear();
+            value.writeLong(latestMs);
+            SerdeMismatch.write(valueSerde, aggregate, value);
+            entries.put(slot, value.array(), 0, value.size());
+        }
+        table.changed(slot, latestMs, in, row);
+    }
+
+    @Override
+    public void afterFailure() {
+        table.forward();
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs);
+        // The store may delete closed windows only after their results have been forwarded.
+        store.advance(streamTimeMs);
+        table.forward();
+        return hasForwarded;
+    }
+
+    @Override
+    public boolean endInput() {
+        long latestMs = store.latestStartMs();
+        return latestMs >= 0 && (onWatermark(latestMs + differenceMs + graceMs + 1) | store.storeStreamTime());
+    }
+
+    @Override
+    public void flush() {
+        if (taskProgress.usesWatermarks()) {
+            store.storeStreamTime();
+        }
+        table.flush();
+    }
+}

@@ -1,0 +1,202 @@
+package io.splashdam.engine.operator.window;
+
+import io.splashdam.engine.operator.LateRecords;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.UnlimitedWindows;
+import io.splashdam.streams.kstream.Windows;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the open windows of the rows of a batch, and loads a slot of the store for each window with one lookup.
+ *
+ * <p>Owned by the task's thread. A window is closed when stream time has passed its end by the grace period. Stream
+ * time is the highest timestamp that this operator has received, or its watermark.
+ */
+final class WindowSlots {
+    private final WindowStore store;
+    private final WindowedTable table;
+    private final long sizeMs;
+    private final long graceMs;
+    private final long advanceMs;
+    /** The start of an unlimited window, or -1 for all other windows. */
+    private final long startMs;
+
+    private final TaskProgress taskProgress;
+    private final LateRecords late;
+    private long streamTimeMs = TaskProgress.NONE;
+    /** For each row, the index after its last slot in {@link #slots}. */
+    private int[] ends = new int[RecordBatch.FULL_RECORDS];
+
+    private int[] slots = new int[RecordBatch.FULL_RECORDS];
+    private int count;
+    private int first;
+
+    WindowSlots(
+            Windows<?> windows, WindowStore store, WindowedTable table, TaskProgress taskProgress, LateRecords late) {
+        this.taskProgress = taskProgress;
+        this.store = store;
+        this.table = table;
+        this.sizeMs = windows.size();
+        this.graceMs = windows.gracePeriodMs();
+        this.advanceMs = windows instanceof TimeWindows time ? time.advanceMs() : Long.MAX_VALUE;
+        this.startMs = windows instanceof UnlimitedWindows unlimited ? unlimited.startMs() : -1;
+        this.late = late;
+        if (taskProgress.usesWatermarks()) {
+            store.useWatermarks();
+        }
+    }
+
+    /** Advances stream time to the watermark. The store keeps the closed windows until {@link #expire} is called. */
+    void onWatermark(long watermarkMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+    }
+
+    /**
+     * Advances stream time until every window that holds records is closed. Returns false if there is no such window,
+     * or if the windows never end.
+     */
+    boolean endInput() {
+        long latestMs = store.latestStartMs();
+        long closedAtMs = latestMs + sizeMs + graceMs;
+        if (latestMs < 0 || startMs >= 0 || closedAtMs < 0) {
+            return false;
+        }
+        onWatermark(closedAtMs);
+        return true;
+    }
+
+    /** Lets the store delete the closed windows. Called after their results have been forwarded. */
+    void expire() {
+        store.advance(streamTimeMs);
+    }
+
+    /**
+     * Emits the closed windows, deletes the expired ones and forwards the changes. Returns whether a window was emitted.
+     *
+     * @param emitter null if results are emitted on each update instead
+     */
+    boolean closeWindows(@Nullable ClosedWindowEmitter emitter) {
+        boolean hasEmitted = emitter != null && emitter.emit(closedUpToMs());
+        expire();
+        table.forward();
+        return hasEmitted;
+    }
+
+    /** Writes stream time to the store if the task uses watermarks. Called at the beginning of each commit. */
+    void keepTime() {
+        if (taskProgress.usesWatermarks()) {
+            store.storeStreamTime();
+        }
+    }
+
+    /** Writes stream time to the store. Returns true if it has changed. */
+    boolean writeTime() {
+        return store.storeStreamTime();
+    }
+
+    long streamTimeMs() {
+        return streamTimeMs;
+    }
+
+    /** Returns the time up to which windows are closed: a window is closed if it ends at this time or earlier. */
+    long closedUpToMs() {
+        return streamTimeMs - graceMs;
+    }
+
+    /**
+     * Finds the windows of the rows from {@code from} (inclusive) to {@code to} (exclusive). The slots of all other
+     * rows are no longer available.
+     */
+    void find(RecordBatch in, int from, int to) {
+        count = 0;
+        restoreTime();
+        if (ends.length < to) {
+            ends = new int[to];
+        }
+        first = from;
+        for (int row = from; row < to; row++) {
+            if (!in.keys().isNull(row)) {
+                int before = count;
+                find(in, row);
+                late.finishRecord(in, row, count > before, closedUpToMs());
+            } else {
+                taskProgress.recordDropped();
+            }
+            ends[row] = count;
+        }
+        store.entries().load();
+    }
+
+    /**
+     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, stream time is
+     * stored only when the input ends.
+     */
+    private void restoreTime() {
+        if (streamTimeMs == TaskProgress.NONE) {
+            streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+        }
+    }
+
+    /** Advances stream time to the timestamp of a row. Called before the windows of the row are found. */
+    void advance(RecordBatch in, int row) {
+        restoreTime();
+        if (!in.keys().isNull(row)) {
+            streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs(row));
+        }
+    }
+
+    private void find(RecordBatch in, int row) {
+        long timestampMs = in.timestampMs(row);
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        table.readKey(in, row);
+        if (startMs >= 0) {
+            if (timestampMs >= startMs) {
+                add(startMs);
+            }
+            return;
+        }
+        long first = Math.max(0, timestampMs - sizeMs + advanceMs) / advanceMs * advanceMs;
+        for (long start = first; start <= timestampMs; start += advanceMs) {
+            long end = start + sizeMs;
+            boolean isOpen = end < 0 || end > closedUpToMs();
+            if (!isOpen || !add(start)) {
+                late.addMissedWindow(start, end);
+            }
+        }
+    }
+
+    /**
+     * Adds the slot of a window. Returns false if the store has already deleted the window. This happens if the store's
+     * time was advanced before a restart or by another stream.
+     */
+    private boolean add(long windowStartMs) {
+        int slot = store.slot(table.keyBytes(), table.keyAt(), table.keyLength(), windowStartMs);
+        if (slot < 0) {
+            return false;
+        }
+        if (count == slots.length) {
+            slots = Arrays.copyOf(slots, 2 * count);
+        }
+        slots[count++] = slot;
+        return true;
+    }
+
+    /** Returns the index of a row's first slot. */
+    int from(int row) {
+        return row == first ? 0 : ends[row - 1];
+    }
+
+    /** Returns the index after a row's last slot. */
+    int to(int row) {
+        return ends[row];
+    }
+
+    int slot(int index) {
+        return slots[index];
+    }
+}

@@ -1,0 +1,191 @@
+package io.splashdam.engine.processor;
+
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.Punctuations;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.StoreExpiry;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.stores.SharedStore;
+import io.splashdam.engine.stores.StoreViews;
+import io.splashdam.state.Expiry;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.processor.Cancellable;
+import io.splashdam.streams.processor.PunctuationType;
+import io.splashdam.streams.processor.Punctuator;
+import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.processor.api.RecordMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a processor sees of its task. Owned by the task's thread; for those who show it to the user in another form, too. */
+public final class OperatorProcessorContext implements ProcessorContext<Object, Object> {
+    private final OperatorContext context;
+    private final Output output;
+    private final TaskProgress taskProgress;
+    private final Map<String, StateStore> stores = new HashMap<>();
+    private final List<StoreExpiry> expiring = new ArrayList<>();
+    private boolean isInRecord;
+    private int origin = OperatorFailure.NO_ORIGIN;
+
+    public OperatorProcessorContext(OperatorContext context) {
+        this.context = context;
+        this.output = context.output();
+        this.taskProgress = context.progress();
+    }
+
+    /** The user's code is given this row. */
+    public void begin(RecordBatch in, int row) {
+        isInRecord = true;
+        origin = in.origin(row);
+        for (int i = 0; i < expiring.size(); i++) {
+            expiring.get(i).advanceTo(in.timestampMs(row));
+        }
+    }
+
+    void end() {
+        isInRecord = false;
+        origin = OperatorFailure.NO_ORIGIN;
+    }
+
+    /** A commit begins: entries that are over leave the stores. */
+    public void flush() {
+        expiring.forEach(StoreExpiry::deleteExpired);
+    }
+
+    /** True when a commit would let something leave the stores. */
+    public boolean watermark(long watermarkMs) {
+        boolean isAnything = false;
+        for (StoreExpiry each : expiring) {
+            isAnything |= each.onWatermark(watermarkMs);
+        }
+        return isAnything;
+    }
+
+    @Override
+    public void forward(Record<?, ?> record) {
+        output.forward(batch(record));
+    }
+
+    @Override
+    public void forward(Record<?, ?> record, String childName) {
+        int child = output.indexOf(childName);
+        if (child < 0) {
+            throw new IllegalArgumentException("Processor " + context.name() + " has no child " + childName + ", but "
+                    + output.children() + "; name the child with Named.as");
+        }
+        output.forward(batch(record), child);
+    }
+
+    /** A batch of its own, since a child may make this processor forward again before it has returned. */
+    private RecordBatch batch(Record<?, ?> record) {
+        RecordBatch batch = new RecordBatch();
+        batch.keys().addObject(record.key());
+        batch.values().addObject(record.value());
+        batch.endRow(record.timestamp(), origin);
+        batch.setLastHeaders(record.headers().toList());
+        return batch;
+    }
+
+    @Override
+    public String applicationId() {
+        return context.applicationId();
+    }
+
+    @Override
+    public Map<String, Object> appConfigs() {
+        return context.appConfigs();
+    }
+
+    @Override
+    public Serde<?> keySerde() {
+        return context.keySerde(null);
+    }
+
+    @Override
+    public Serde<?> valueSerde() {
+        return context.valueSerde(null);
+    }
+
+    @Override
+    public String taskId() {
+        return context.taskId();
+    }
+
+    @Override
+    public Optional<RecordMetadata> recordMetadata() {
+        return isInRecord && origin != OperatorFailure.NO_ORIGIN
+                ? Optional.of(
+                        new RecordMetadata(taskProgress.topic(), taskProgress.partition(), taskProgress.offset(origin)))
+                : Optional.empty();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
+    public <S extends StateStore> S getStateStore(String name) {
+        return (S) stores.computeIfAbsent(name, any -> {
+            SharedStore shared = context.sharedStore(name);
+            return shared != null
+                    ? StoreViews.ofShared(name, shared, context.storeKeySerde(name), context.storeValueSerde(name))
+                    : StoreViews.of(
+                            store(name),
+                            context.storeKeySerde(name),
+                            context.storeValueSerde(name),
+                            context.storeWindowSizeMs(name),
+                            taskProgress::recordDropped);
+        });
+    }
+
+    private KeyValueStore store(String name) {
+        KeyValueStore store = context.store(name);
+        Expiry expiry = store.expiry();
+        if (expiry != null) {
+            expiring.add(new StoreExpiry(context, store, expiry));
+        }
+        return store;
+    }
+
+    @Override
+    public Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback) {
+        Punctuations punctuations = context.punctuations();
+        Punctuations.Scheduled scheduled = type == PunctuationType.STREAM_TIME
+                ? punctuations.byStreamTime(context.name(), interval.toMillis(), callback::punctuate)
+                : punctuations.byWallClock(
+                        context.name(), taskProgress.wallClockMs(), interval.toMillis(), callback::punctuate);
+        return scheduled::cancel;
+    }
+
+    @Override
+    public Cancellable schedule(Instant startTime, Duration interval, PunctuationType type, Punctuator callback) {
+        Punctuations punctuations = context.punctuations();
+        long firstMs = startTime.toEpochMilli();
+        Punctuations.Scheduled scheduled = type == PunctuationType.STREAM_TIME
+                ? punctuations.byStreamTimeFrom(context.name(), firstMs, interval.toMillis(), callback::punctuate)
+                : punctuations.byWallClockFrom(context.name(), firstMs, interval.toMillis(), callback::punctuate);
+        return scheduled::cancel;
+    }
+
+    @Override
+    public void commit() {
+        taskProgress.requestCommit();
+    }
+
+    @Override
+    public long currentSystemTimeMs() {
+        return taskProgress.wallClockMs();
+    }
+
+    @Override
+    public long currentStreamTimeMs() {
+        return taskProgress.streamTimeMs();
+    }
+}

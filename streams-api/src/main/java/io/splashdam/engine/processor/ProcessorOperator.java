@@ -1,0 +1,102 @@
+package io.splashdam.engine.processor;
+
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.streams.processor.api.FixedKeyProcessor;
+import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
+import io.splashdam.streams.processor.api.FixedKeyRecord;
+import io.splashdam.streams.processor.api.Processor;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.ProcessorSupplier;
+import io.splashdam.streams.processor.api.Record;
+
+/** A user's processor as an operator. Owned by the task's thread. */
+public final class ProcessorOperator implements Operator {
+    private final OperatorProcessorContext context;
+    private final Processor<Object, Object, Object, Object> processor;
+
+    private ProcessorOperator(OperatorContext context, Processor<Object, Object, Object, Object> processor) {
+        this.context = new OperatorProcessorContext(context);
+        this.processor = processor;
+        processor.init(this.context);
+    }
+
+    @SuppressWarnings("unchecked") // as the user's topology says; a wrong one fails with the operator's name
+    public static OperatorFactory of(ProcessorSupplier<?, ?, ?, ?> supplier) {
+        return factory(
+                context -> new ProcessorOperator(context, (Processor<Object, Object, Object, Object>) supplier.get()));
+    }
+
+    @SuppressWarnings("unchecked")
+    public static OperatorFactory of(FixedKeyProcessorSupplier<?, ?, ?> supplier) {
+        return factory(context -> {
+            FixedKeyProcessor<Object, Object, Object> fixed =
+                    (FixedKeyProcessor<Object, Object, Object>) supplier.get();
+            return new ProcessorOperator(context, new FixedKeyAdapter(fixed));
+        });
+    }
+
+    private static OperatorFactory factory(OperatorFactory plain) {
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return plain.create(context);
+            }
+
+            @Override
+            public boolean needsExactStreamTime() {
+                return true;
+            }
+        };
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            context.begin(in, row);
+            try {
+                processor.process(new Record<>(
+                        in.keys().get(row), in.values().get(row), in.timestampMs(row), Headers.of(in.headers(row))));
+            } finally {
+                context.end();
+            }
+        }
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        return context.watermark(watermarkMs);
+    }
+
+    @Override
+    public void flush() {
+        context.flush();
+    }
+
+    @Override
+    public void close() {
+        processor.close();
+    }
+
+    /** Shows a processor of fixed keys as one of any. */
+    private record FixedKeyAdapter(FixedKeyProcessor<Object, Object, Object> fixed)
+            implements Processor<Object, Object, Object, Object> {
+        @Override
+        public void init(ProcessorContext<Object, Object> context) {
+            fixed.init(new FixedKeyContext(context));
+        }
+
+        @Override
+        public void process(Record<Object, Object> record) {
+            fixed.process(new FixedKeyRecord<>(record));
+        }
+
+        @Override
+        public void close() {
+            fixed.close();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.task.Task;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits the work of all tasks. Outputs, changelogs and input offsets are committed atomically; the stores are written
+ * afterwards.
+ *
+ * <pre>
+ *   begin: flush tasks ─► append changelogs ─► add offsets ─► commit ═══ finish: ═► write stores with their positions
+ *               └─ outputs                                      │ │ the next records are processed
+ *                                                               │ crash before: nothing was committed
+ *                                                               │ crash after: the ends of the changelogs are replayed
+ * </pre>
+ *
+ * <p>If a commit fails, the records that were processed since it began are lost as well.
+ *
+ * <p>Owned by the thread of the engine.
+ */
+final class CommitCycle {
+    private static final Logger log = LoggerFactory.getLogger(CommitCycle.class);
+
+    private final OutputTransaction transaction;
+    private final UnaryOperator<String> changelogTopic;
+    private List<Task> tasks = List.of();
+    private Runnable drainLocalPartitions = () -> {};
+    private int flushStages;
+    private OutputTransaction.@Nullable PendingCommit pending;
+
+    CommitCycle(OutputTransaction transaction, UnaryOperator<String> changelogTopic) {
+        this.transaction = transaction;
+        this.changelogTopic = changelogTopic;
+    }
+
+    /**
+     * Sets the tasks that commit together.
+     *
+     * @param upstreamFirst all tasks; records that a task forwards during its flush are processed by later tasks before
+     *     these are flushed
+     */
+    void tasks(List<Task> upstreamFirst, Runnable drainLocalPartitions) {
+        this.tasks = List.copyOf(upstreamFirst);
+        this.drainLocalPartitions = drainLocalPartitions;
+        this.flushStages = tasks.stream().mapToInt(Task::flushStages).max().orElse(0);
+    }
+
+    List<Task> tasks() {
+        return tasks;
+    }
+
+    boolean isPending() {
+        return pending != null;
+    }
+
+    /** Returns true if a commit is pending and {@link #finish} does not have to wait for it. */
+    boolean isComplete() {
+        return pending != null && pending.isComplete();
+    }
+
+    /**
+     * Begins a commit. No other commit may be pending. Records that are processed from now on belong to the next
+     * commit.
+     *
+     * @param hasRead false if nothing has been read since the last commit, so that the offsets are unchanged
+     * @return the number of changes written to changelogs
+     */
+    long begin(Map<TopicPartition, Long> nextOffsets, boolean hasRead, Runnable onCompletion) {
+        for (int stage = 0; stage < flushStages; stage++) {
+            for (Task task : tasks) {
+                task.flush(stage);
+                drainLocalPartitions.run();
+            }
+        }
+        long changes = 0;
+        for (Task task : tasks) {
+            changes += task.writeChangelogs();
+        }
+        if (hasRead) {
+            transaction.offsets(nextOffsets);
+        } else {
+            transaction.unchangedOffsets(nextOffsets);
+        }
+        pending = transaction.beginCommit(onCompletion);
+        for (Task task : tasks) {
+            task.onCommitBegun();
+        }
+        return changes;
+    }
+
+    /** Waits for the result of the pending commit and updates the stores. */
+    void finish(long nowMs) {
+        OutputTransaction.PendingCommit begun = pending;
+        if (begun == null) {
+            return;
+        }
+        pending = null;
+        Map<TopicPartition, Long> written = begun.await();
+        for (Task task : tasks) {
+            task.onCommitted(positions(task, written), nowMs);
+        }
+    }
+
+    /**
+     * Waits for the pending commit and ignores its result. The stores are not written; their changes are replayed at
+     * the next start.
+     */
+    void abandon() {
+        OutputTransaction.PendingCommit begun = pending;
+        pending = null;
+        if (begun != null) {
+            try {
+                begun.await();
+            } catch (RuntimeException e) {
+                log.warn("A pending commit failed while its engine was closed: {}", e.getMessage());
+            }
+        }
+    }
+
+    private Map<String, Long> positions(Task task, Map<TopicPartition, Long> written) {
+        Map<String, Long> positions = new HashMap<>();
+        for (String store : task.changelogs().keySet()) {
+            Long next = written.get(
+                    new TopicPartition(changelogTopic.apply(store), task.id().partition()));
+            if (next != null) {
+                positions.put(store, next);
+            }
+        }
+        return positions;
+    }
+}

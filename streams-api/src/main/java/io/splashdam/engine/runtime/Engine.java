@@ -1,0 +1,484 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.task.Task;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the tasks of the sub-topologies that commit together. The engine has no thread and no clock of its own: its
+ * methods are called by a {@link StreamThread}, which passes the current time.
+ *
+ * <p>Owned by one thread. After any exception the engine must be closed. Uncommitted work is then lost; committed work
+ * is not affected.
+ */
+public final class Engine implements AutoCloseable {
+    private final ProcessorTopology topology;
+    private final TaskPlan taskPlan;
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final OutputTransaction transaction;
+    private final StoreOpener stores;
+    private final TaskStores taskStores;
+    private final StartOffsets startOffsets;
+    private final RepartitionPurge repartitionPurge;
+
+    private final TaskRunner taskRunner;
+    private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
+    private final CommitCycle commitCycle;
+    private volatile long unflushedChanges;
+    /**
+     * The next offsets of a group member's partitions. Every commit of a member contains at least these, so that the
+     * group coordinator can reject the commit of a former member.
+     */
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+    /**
+     * The start offsets of a group that has no committed offsets. The first commit contains them, because an
+     * application that has data in its stores but no committed offsets is not allowed to start again.
+     */
+    private final Map<TopicPartition, Long> initialOffsets = new HashMap<>();
+
+    /** The changelog positions of the stores when they were last written to their backends. */
+    private volatile Map<TaskId, Long> writtenPositions = Map.of();
+
+    private volatile Set<TaskId> runningTaskIds = Set.of();
+
+    /** Creates an engine that obtains its transaction from the log client. */
+    public Engine(ProcessorTopology topology, TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener stores) {
+        this(
+                topology,
+                taskPlan,
+                config,
+                logClient,
+                stores,
+                logClient.transaction(config.applicationId(), config.taskGroup(), config.guarantee()));
+    }
+
+    /** Creates an engine that writes to the given transaction, for example that of a group member. */
+    public Engine(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            StoreOpener stores,
+            OutputTransaction transaction) {
+        this.topology = topology;
+        this.taskPlan = taskPlan;
+        this.config = config;
+        this.logClient = logClient;
+        this.transaction = transaction;
+        this.stores = stores;
+        this.taskStores = new TaskStores(taskPlan, config, logClient, stores);
+        this.startOffsets = new StartOffsets(topology, config, logClient);
+        this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
+        this.taskRunner = new TaskRunner(topology, taskPlan, config, logClient, transaction, stores);
+        this.commitCycle = new CommitCycle(transaction, config::changelogTopic);
+    }
+
+    /** Creates all tasks of a group of sub-topologies; see {@link #start(List, IntPredicate)}. */
+    public Map<TopicPartition, Long> start(List<SubTopology> group) {
+        return start(group, partition -> true);
+    }
+
+    /**
+     * Creates the tasks of a group of sub-topologies and restores their stores.
+     *
+     * @param group sub-topologies in the order of {@link TaskPlan#groups}
+     * @param isAssigned selects the partitions whose tasks are created; must select all if records are exchanged in memory
+     *     between sub-topologies
+     * @return the offsets from which the source partitions have to be read
+     */
+    public Map<TopicPartition, Long> start(List<SubTopology> group, IntPredicate isAssigned) {
+        stores.awaitGlobalStores();
+        transaction.open();
+        long statefulTasks = group.stream()
+                .filter(part -> !part.stores().isEmpty())
+                .mapToLong(part -> partitions(part, isAssigned).count())
+                .sum();
+        long cacheBytes = taskStores.cacheBytes(statefulTasks);
+        taskRunner.addLocalPartitions(group);
+        for (int i = group.size() - 1; i >= 0; i--) {
+            SubTopology part = group.get(i);
+            taskStores.createChangelogs(part);
+            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cacheBytes));
+        }
+        List<Task> upstreamFirst = new ArrayList<>();
+        for (SubTopology part : group) {
+            partitions(part, isAssigned)
+                    .forEach(partition -> upstreamFirst.add(taskRunner.task(new TaskId(part.id(), partition))));
+        }
+        run(upstreamFirst);
+        Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
+        startOffsets.checkCommitted(taskRunner.inputs(), committed, taskRunner.tasks());
+        Map<TopicPartition, Long> start = startOffsets.of(taskRunner.inputs(), committed, taskRunner.nowMs());
+        if (start.keySet().stream().noneMatch(committed::containsKey)) {
+            initialOffsets.putAll(start);
+        }
+        return start;
+    }
+
+    /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
+    void open() {
+        stores.awaitGlobalStores();
+        transaction.open();
+    }
+
+    /** Adds a restored task and starts it. */
+    void add(SubTopology part, RestoredTask restored) {
+        finishCommit();
+        taskRunner.build(part, restored.id().partition(), restored.stores());
+        positions.putAll(restored.offsets());
+        unflushedChanges += restored.replayed();
+        runByIds();
+    }
+
+    /** Closes and removes a task. It must not have uncommitted work. */
+    void remove(TaskId id) {
+        finishCommit();
+        Task task = taskRunner.task(id);
+        StateStores opened = task.stores();
+        taskRunner.remove(task).forEach(positions::remove);
+        runByIds();
+        if (opened != null) {
+            opened.write(taskRunner.nowMs());
+            long position = TaskStores.position(opened);
+            task.close();
+            stores.onPositionStored(id, position);
+        } else {
+            task.close();
+        }
+    }
+
+    private void runByIds() {
+        run(taskRunner.tasks().stream().sorted(Comparator.comparing(Task::id)).toList());
+    }
+
+    private void run(List<Task> upstreamFirst) {
+        taskRunner.setTaskOrder(upstreamFirst);
+        commitCycle.tasks(upstreamFirst, taskRunner::drain);
+        runningTaskIds = upstreamFirst.stream().map(Task::id).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the ids of the running tasks. May be called by any thread. */
+    public Set<TaskId> taskIds() {
+        return runningTaskIds;
+    }
+
+    private IntStream partitions(SubTopology part, IntPredicate isAssigned) {
+        return IntStream.range(0, taskPlan.partitions().getOrDefault(part.id(), 0))
+                .filter(isAssigned);
+    }
+
+    private void buildRestored(SubTopology part, int partition, long cacheBytes) {
+        StateStores opened = taskStores.open(part, partition, cacheBytes);
+        try {
+            if (opened != null) {
+                // Only this thread writes the field, so the increment need not be atomic.
+                unflushedChanges += taskStores.restore(part, partition, opened, taskRunner.nowMs());
+            }
+            taskRunner.build(part, partition, opened);
+        } catch (RuntimeException e) {
+            if (opened != null && !taskRunner.has(new TaskId(part.id(), partition))) {
+                opened.close();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Processes records of a partition. If their task reads several partitions, records are ordered by timestamp, and
+     * some of them may be held until {@link #processWaiting} is called.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void process(SourceBatch batch) {
+        taskRunner.process(batch);
+    }
+
+    /**
+     * Processes all held records without waiting for older records of other partitions. Called when no more records can
+     * be read for now.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void processWaiting() {
+        taskRunner.processWaiting();
+    }
+
+    /**
+     * Processes records like {@link #processWaiting}, but only for tasks whose other partitions have held records or
+     * are known to have no more. A busy partition of one task therefore does not delay other tasks.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void processReady() {
+        taskRunner.processReady();
+    }
+
+    /**
+     * Notifies an operator in all tasks that the input has ended, and commits the results.
+     *
+     * @return true if anything has changed
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public boolean endInput(int subTopology, String node) {
+        commitIfNeeded();
+        boolean hasChanged = taskRunner.endInput(subTopology, node);
+        commitIfNeeded();
+        return hasChanged;
+    }
+
+    private void commitIfNeeded() {
+        if (taskRunner.hasUncommitted()) {
+            commit();
+        } else {
+            finishCommit();
+        }
+    }
+
+    /**
+     * Sets the source that reports whether a partition has been read to its end. A partition that has not is slow, not
+     * idle. Must be called before the first record is processed.
+     */
+    public void setSource(RecordSource source) {
+        taskRunner.setSource(source);
+    }
+
+    /** Returns true if records are held until older records of other partitions arrive. */
+    public boolean hasWaiting() {
+        return taskRunner.hasWaiting();
+    }
+
+    /**
+     * Sets the wall-clock time and runs the punctuations that are due. The time does not change between two calls. Must
+     * also be called before {@link #start}.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void punctuate(long nowMs) {
+        taskRunner.punctuate(nowMs);
+    }
+
+    /**
+     * Sets a callback that wakes up the engine's thread when an asynchronous call has completed. The callback may be
+     * called by any thread.
+     */
+    public void setAsyncCallback(Runnable wakeup) {
+        taskRunner.deferred().wakeupSignal().setCallback(wakeup);
+    }
+
+    /**
+     * Forwards the results of completed asynchronous calls.
+     *
+     * @throws ProcessingFailure if such a call has failed, or the user's code throws an exception
+     */
+    public void forwardAsyncResults() {
+        taskRunner.forwardAsyncResults();
+    }
+
+    /** Returns true while asynchronous calls are pending. A commit waits for them. */
+    public boolean hasPendingAsyncCalls() {
+        return !taskRunner.deferred().isEmpty();
+    }
+
+    /** Returns the time in milliseconds after which {@link #forwardAsyncResults} must be called at the latest. */
+    public long asyncDueInMs() {
+        return taskRunner.deferred().dueInMs();
+    }
+
+    /**
+     * Returns the partitions from which no more records should be read for now, because their tasks have too many
+     * pending asynchronous calls.
+     *
+     * @param isAll true to return all partitions, so that the pending calls can complete
+     */
+    public Set<TopicPartition> partitionsToPause(boolean isAll) {
+        return isAll ? Set.copyOf(taskRunner.inputs()) : taskRunner.saturatedInputs();
+    }
+
+    /** Returns true if there is something to commit. */
+    public boolean hasUncommitted() {
+        return taskRunner.hasUncommitted();
+    }
+
+    /**
+     * Returns true if a commit should begin early, because the outputs or the stores have reached their memory limit.
+     */
+    public boolean isFull() {
+        return areOutputsFull() || areStoresFull();
+    }
+
+    /**
+     * Returns true if a commit should begin because the outputs have reached their memory limit. Processing can
+     * continue during this commit, because later outputs have a buffer of their own.
+     */
+    public boolean areOutputsFull() {
+        return transaction.bufferedBytes() > config.maxCommitBytes();
+    }
+
+    /**
+     * Returns true if the thread should commit and wait for the result, because stores can free memory only after a
+     * commit, or because an operator requested a commit.
+     */
+    public boolean areStoresFull() {
+        for (Task task : commitCycle.tasks()) {
+            if (task.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Commits everything and waits until the commit is durable.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception while changes of tables are forwarded
+     */
+    public void commit() {
+        finishCommit();
+        beginCommit(() -> {});
+        finishCommit();
+    }
+
+    /**
+     * Begins to commit everything that has been processed, and returns before the commit is durable. A pending commit
+     * is completed first. Records that are processed from now on belong to the next commit. If this commit fails, they
+     * are lost as well.
+     *
+     * @param onCompletion called by any thread when {@link #finishCommit} no longer has to wait
+     * @throws ProcessingFailure if the user's code throws an exception while changes of tables are forwarded
+     */
+    public void beginCommit(Runnable onCompletion) {
+        finishCommit();
+        Map<TopicPartition, Long> nextOffsets = taskRunner.nextOffsets();
+        try {
+            taskRunner.drainWithWatermarks();
+            boolean hasRead = !nextOffsets.isEmpty();
+            if (!hasRead) {
+                nextOffsets.putAll(positions);
+                nextOffsets.putAll(initialOffsets);
+            } else if (!positions.isEmpty()) {
+                positions.putAll(nextOffsets);
+            }
+            initialOffsets.clear();
+            unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
+        } catch (OperatorFailure e) {
+            throw TaskRunner.isLogFailure(e) ? (RuntimeException) e.getCause() : ProcessingFailure.duringCommit(e);
+        }
+        committing.putAll(nextOffsets);
+        taskRunner.onCommitBegun();
+        if (commitCycle.isComplete()) {
+            finishCommit();
+        }
+    }
+
+    /** Returns true from the beginning of a commit until {@link #finishCommit}. */
+    public boolean isCommitting() {
+        return commitCycle.isPending();
+    }
+
+    /** Returns true if a commit is pending and {@link #finishCommit} would not have to wait for it. */
+    public boolean isCommitComplete() {
+        return commitCycle.isComplete();
+    }
+
+    /** Waits until the pending commit is durable. Returns at once if there is none. */
+    public void finishCommit() {
+        if (commitCycle.isPending()) {
+            commitCycle.finish(taskRunner.nowMs());
+            repartitionPurge.committed(committing, taskRunner.nowMs());
+            committing.clear();
+        }
+    }
+
+    /** Returns the partitions of a store that this engine has. */
+    public List<KeyValueStore> store(String name) {
+        return taskRunner.store(name);
+    }
+
+    /** Returns a partition of a store, or null if this engine does not have the task. */
+    public @Nullable KeyValueStore store(String name, int partition) {
+        return taskRunner.store(name, partition);
+    }
+
+    /**
+     * Returns the number of dropped records for each task since it was created, like Kafka Streams' metric {@code
+     * dropped-records-total}.
+     */
+    public Map<TaskId, Long> droppedCounts() {
+        return taskRunner.droppedCounts();
+    }
+
+    /** Returns the sum of {@link #droppedCounts}. */
+    long droppedCount() {
+        return taskRunner.droppedCount();
+    }
+
+    /** Commits, and writes the changes that the stores hold on the heap to their backends. */
+    public void writeStores() {
+        finishCommit();
+        if (taskRunner.hasUncommitted()) {
+            commit();
+        }
+        Map<TaskId, Long> now = new HashMap<>();
+        for (Task task : commitCycle.tasks()) {
+            StateStores opened = task.stores();
+            if (opened != null) {
+                opened.write(taskRunner.nowMs());
+                now.put(task.id(), TaskStores.position(opened));
+            }
+        }
+        writtenPositions = now;
+        unflushedChanges = 0;
+    }
+
+    /**
+     * Returns the number of changes that would have to be replayed from changelogs after a crash. May be called by any
+     * thread.
+     */
+    public long unflushedChanges() {
+        return unflushedChanges;
+    }
+
+    /**
+     * Makes the changes of the last {@link #writeStores} durable, so that they do not have to be replayed after a
+     * crash. May be called by any thread.
+     */
+    public void flushStores() {
+        Map<TaskId, Long> flushed = writtenPositions;
+        for (Task task : commitCycle.tasks()) {
+            StateStores opened = task.stores();
+            if (opened != null) {
+                opened.flush();
+            }
+        }
+        flushed.forEach(stores::onPositionStored);
+    }
+
+    /** Closes the engine. Uncommitted work is discarded. */
+    @Override
+    public void close() {
+        commitCycle.abandon();
+        transaction.abort();
+        try {
+            taskRunner.close();
+        } finally {
+            transaction.close();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.engine.runtime.StreamThread.Listener;
+import java.time.InstantSource;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the thread that fills an application's global stores and keeps them up to date. At its end it closes its source,
+ * but not the stores, because other threads may still read them.
+ */
+public final class GlobalStreamThread {
+    private static final long IDLE_POLL_MS = 100;
+
+    private final GlobalStores stores;
+    private final Supplier<RecordSource> sources;
+    private final InstantSource clock;
+    private final Listener listener;
+    private final Thread thread;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile @Nullable RecordSource source;
+    private volatile boolean isClosing;
+
+    /**
+     * Creates the thread without starting it.
+     *
+     * @param listener called by this thread when the stores are filled, and when the thread has ended
+     */
+    public GlobalStreamThread(
+            String name, GlobalStores stores, Supplier<RecordSource> sources, InstantSource clock, Listener listener) {
+        this.stores = stores;
+        this.sources = sources;
+        this.clock = clock;
+        this.listener = listener;
+        this.thread = new Thread(this::run, name);
+        this.thread.setDaemon(true);
+    }
+
+    /** Starts the thread. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        Throwable failure = null;
+        try (RecordSource opened = sources.get()) {
+            source = opened;
+            stores.open(clock.millis()).forEach(opened::assign);
+            boolean isReported = false;
+            while (!isClosing) {
+                if (!isReported && stores.isFilled()) {
+                    isReported = true;
+                    listener.running();
+                }
+                SourceBatch batch = opened.poll(IDLE_POLL_MS);
+                if (batch != null) {
+                    stores.process(batch, clock.millis());
+                }
+            }
+        } catch (RuntimeException | Error e) {
+            failure = e;
+        }
+        try {
+            // The listener is called first, so that it knows of the failure before waiting threads continue with
+            // incomplete stores.
+            listener.ended(failure);
+        } finally {
+            stores.stopWaiting();
+            ended.countDown();
+        }
+    }
+
+    /** Requests the thread to end. May be called by any thread. */
+    public void close() {
+        isClosing = true;
+        RecordSource opened = source;
+        if (opened != null) {
+            opened.wakeup();
+        }
+    }
+
+    /** Returns true if the thread has ended within the timeout. */
+    public boolean awaitEnd(long timeoutMs) throws InterruptedException {
+        return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,213 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.RecordBatch;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Orders the records of a task that reads several partitions: the next record always comes from the partition whose
+ * next record is the oldest. As in Kafka Streams with {@code max.task.idle.ms=0}, only records that exist are ordered.
+ * The task does not wait for records that have not been written yet.
+ *
+ * <pre>
+ *   a  5 7 9      ─► 5 (a)  6 (b)  7 (a)     9 (a) follows only when b has been read to its end
+ *   b  6          ─┘
+ * </pre>
+ *
+ * <p>Owned by the engine's thread. Has no side effects outside this object.
+ */
+final class InputOrder {
+    /**
+     * The maximum size of the held keys and values in bytes. Above this size, the task no longer waits for partitions
+     * without records.
+     */
+    static final long MAX_WAITING_BYTES = 4 << 20;
+
+    /** States that no partition has more records for now. */
+    static final Predicate<TopicPartition> ALL_READ = partition -> true;
+
+    private static final int MAX_SPARE_BATCHES = 8;
+
+    /** If timestamps are equal, records of an earlier input come first. */
+    private final Input[] inputs;
+
+    private final Deque<SourceBatch> spare = new ArrayDeque<>();
+    private final SourceBatch run = new SourceBatch();
+    private long waitingBytes;
+
+    InputOrder(List<TopicPartition> partitions) {
+        inputs = partitions.stream().map(Input::new).toArray(Input[]::new);
+    }
+
+    private static final class Input {
+        final TopicPartition partition;
+        final Deque<BufferedBatch> pieces = new ArrayDeque<>();
+
+        Input(TopicPartition partition) {
+            this.partition = partition;
+        }
+
+        /** Returns the timestamp of the next record. There must be one. */
+        long headMs() {
+            BufferedBatch head = pieces.element();
+            return head.batch.records().timestampMs(head.next);
+        }
+    }
+
+    /** A batch that was read, of which the rows before {@code next} have been processed. */
+    private static final class BufferedBatch {
+        final SourceBatch batch;
+        final long bytes;
+        int next;
+
+        BufferedBatch(SourceBatch batch, long bytes) {
+            this.batch = batch;
+            this.bytes = bytes;
+        }
+    }
+
+    /**
+     * Adds a batch and passes on all records that are in order.
+     *
+     * @param isReadToEnd returns true if a partition has no more records for now, so that the task does not wait for it
+     */
+    void take(SourceBatch read, Predicate<TopicPartition> isReadToEnd, Consumer<SourceBatch> task) {
+        if (isEmpty() && isAlone(read.partition(), isReadToEnd)) {
+            // The batch is processed at once, so it need not be copied.
+            task.accept(read);
+            return;
+        }
+        add(read);
+        release(isReadToEnd, task);
+    }
+
+    private boolean isAlone(TopicPartition partition, Predicate<TopicPartition> isReadToEnd) {
+        for (Input input : inputs) {
+            if (!input.partition.equals(partition) && !isReadToEnd.test(input.partition)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Copies a batch, because its source reuses it. */
+    private void add(SourceBatch read) {
+        SourceBatch copy = spare.isEmpty() ? new SourceBatch() : spare.pop();
+        RecordBatch from = read.records();
+        RecordBatch into = copy.begin(read.partition(), read.baseOffset());
+        for (int row = 0; row < from.count(); row++) {
+            copy(from.keys(), row, into.keys());
+            copy(from.values(), row, into.values());
+            into.endRowLike(from, row);
+        }
+        copy.end(read.nextOffset(), read.bytes());
+        long bytes = into.keys().ownBytes() + (long) into.values().ownBytes();
+        input(read.partition()).pieces.add(new BufferedBatch(copy, bytes));
+        waitingBytes += bytes;
+    }
+
+    private static void copy(Column from, int row, Column into) {
+        if (from.isNull(row)) {
+            into.addNull();
+        } else {
+            into.addBytes(from.bytes(), from.at(row), from.length(row));
+        }
+    }
+
+    private Input input(TopicPartition partition) {
+        for (Input input : inputs) {
+            if (input.partition.equals(partition)) {
+                return input;
+            }
+        }
+        throw new IllegalStateException("Expected a partition that this task reads, but found " + partition);
+    }
+
+    boolean isEmpty() {
+        for (Input input : inputs) {
+            if (!input.pieces.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Passes on records, oldest first, as long as every partition has a held record or {@code isReadToEnd} returns true
+     * for it.
+     */
+    void release(Predicate<TopicPartition> isReadToEnd, Consumer<SourceBatch> task) {
+        while (true) {
+            Input oldest = null;
+            // No other partition has a record up to this timestamp (inclusive).
+            long limitMs = Long.MAX_VALUE;
+            boolean isAwaited = false;
+            for (Input input : inputs) {
+                releaseEmptyBatches(input, task);
+                if (input.pieces.isEmpty()) {
+                    isAwaited |= waitingBytes <= MAX_WAITING_BYTES && !isReadToEnd.test(input.partition);
+                } else if (oldest == null) {
+                    oldest = input;
+                } else if (input.headMs() < oldest.headMs()) {
+                    limitMs = Math.min(limitMs, oldest.headMs() - 1);
+                    oldest = input;
+                } else {
+                    limitMs = Math.min(limitMs, input.headMs());
+                }
+            }
+            if (oldest == null || isAwaited) {
+                return;
+            }
+            release(oldest, limitMs, task);
+        }
+    }
+
+    /** Passes on batches without records, which only advance the position. */
+    private void releaseEmptyBatches(Input input, Consumer<SourceBatch> task) {
+        for (BufferedBatch head = input.pieces.peek();
+                head != null && head.batch.records().count() == 0;
+                head = input.pieces.peek()) {
+            task.accept(head.batch);
+            remove(input, head);
+        }
+    }
+
+    /** Passes on the first record and all following ones up to {@code limitMs} (inclusive). */
+    private void release(Input input, long limitMs, Consumer<SourceBatch> task) {
+        BufferedBatch piece = input.pieces.element();
+        RecordBatch rows = piece.batch.records();
+        int from = piece.next;
+        int to = from + 1;
+        while (to < rows.count() && rows.timestampMs(to) <= limitMs) {
+            to++;
+        }
+        piece.next = to;
+        boolean isUsedUp = to == rows.count();
+        if (from == 0 && isUsedUp) {
+            task.accept(piece.batch);
+        } else {
+            run.begin(input.partition, piece.batch.baseOffset()).viewRows(rows, from, to);
+            run.end(isUsedUp ? piece.batch.nextOffset() : piece.batch.baseOffset() + rows.origin(to), 0);
+            task.accept(run);
+        }
+        if (isUsedUp) {
+            remove(input, piece);
+        }
+    }
+
+    /** Removes a processed batch. Its memory is reused, because it is the main cost of ordering. */
+    private void remove(Input input, BufferedBatch head) {
+        input.pieces.remove();
+        waitingBytes -= head.bytes;
+        if (spare.size() < MAX_SPARE_BATCHES) {
+            // Releases the references to deserialized objects.
+            head.batch.records().clear();
+            spare.push(head.batch);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.engine.topology.SubTopology;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * Manages the work of a thread if a single instance runs the whole application. The tasks do not change while it runs.
+ *
+ * @param isAssigned selects the partitions that this thread processes; must select all if records are exchanged in memory
+ *     between sub-topologies
+ */
+public record StandaloneTasks(Engine engine, RecordSource source, List<SubTopology> group, IntPredicate isAssigned)
+        implements ThreadTasks {
+    @Override
+    public void start() {
+        engine.start(group, isAssigned).forEach(source::assign);
+    }
+}

@@ -1,0 +1,109 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.task.Task;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.StateStores;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the offsets from which partitions are read: the committed ones, or those of the offset reset policy. May
+ * be used by any thread.
+ */
+final class StartOffsets {
+    private final ProcessorTopology topology;
+    private final EngineConfig config;
+    private final LogClient logClient;
+
+    StartOffsets(ProcessorTopology topology, EngineConfig config, LogClient logClient) {
+        this.topology = topology;
+        this.config = config;
+        this.logClient = logClient;
+    }
+
+    Map<TopicPartition, Long> of(
+            Collection<TopicPartition> partitions, Map<TopicPartition, Long> committed, long nowMs) {
+        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+        for (TopicPartition partition : partitions) {
+            offsets.put(partition, of(partition, committed.get(partition), nowMs));
+        }
+        return offsets;
+    }
+
+    /**
+     * Returns the start offset of a partition. A committed offset outside the log is moved to the nearer end of the
+     * log. Reading from the beginning instead would process records twice.
+     */
+    private long of(TopicPartition partition, @Nullable Long committed, long nowMs) {
+        long beginning = logClient.beginningOffset(partition);
+        long end = logClient.endOffset(partition);
+        if (committed != null) {
+            return Math.min(Math.max(committed, beginning), end);
+        }
+        OffsetReset reset = reset(partition.topic());
+        return switch (reset.kind()) {
+            case EARLIEST -> beginning;
+            case LATEST -> end;
+            case BY_DURATION -> logClient.offsetForTime(partition, nowMs - reset.backMs());
+            case NONE ->
+                throw new StartFailure("Group " + config.applicationId() + " has committed no offset of " + partition
+                        + ", and auto.offset.reset=none does not allow choosing one; set its offsets with"
+                        + " splashdam groups --reset-offsets, or use another policy");
+        };
+    }
+
+    /** Returns the offset reset policy of a topic. Repartition topics are read from their beginning. */
+    private OffsetReset reset(String topic) {
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .filter(source -> source.topics().contains(topic))
+                .map(source -> source.reset() != null ? source.reset() : config.offsetReset())
+                .findFirst()
+                .orElse(OffsetReset.EARLIEST);
+    }
+
+    /**
+     * Throws an exception if the stores contain data, but the group has no committed offsets. Reading from the
+     * beginning would then count records twice. With at-least-once processing this state is allowed, because changelogs
+     * may have been written before the first offsets.
+     */
+    void checkCommitted(Set<TopicPartition> partitions, Map<TopicPartition, Long> committed, Collection<Task> tasks) {
+        if (config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
+                && !partitions.isEmpty()
+                && partitions.stream().noneMatch(committed::containsKey)
+                && tasks.stream().anyMatch(StartOffsets::hasState)) {
+            throw unknown(partitions);
+        }
+    }
+
+    /**
+     * Checks the same for a task that was assigned to a group member: its stores contain data, but the group has no
+     * committed offset of any of its topics.
+     */
+    void checkCommitted(Set<String> topics, SubTopology part, StateStores stores) {
+        if (config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
+                && logClient.latestCommittedOffsets(config.applicationId()).keySet().stream()
+                        .noneMatch(partition -> topics.contains(partition.topic()))
+                && !TaskStores.logged(part).isEmpty()
+                && !stores.isEmpty()) {
+            throw unknown(topics);
+        }
+    }
+
+    private StartFailure unknown(Set<?> inputs) {
+        return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
+                + ", but its stores are not empty. The offsets may have been deleted or may have expired."
+                + " Set them again, or reset the application: delete its changelogs and its state directory");
+    }
+
+    private static boolean hasState(Task task) {
+        StateStores opened = task.stores();
+        return opened != null && !task.changelogs().isEmpty() && !opened.isEmpty();
+    }
+}

@@ -1,0 +1,533 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.state.DamagedStateException;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.processor.TaskId;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the thread that runs an engine. It polls the source, processes records, commits, and executes requests of other
+ * threads. After a failed commit it creates a new engine, which continues from the last successful commit.
+ *
+ * <p>All state belongs to this thread, except the mailbox and the volatile fields. The thread is never interrupted.
+ */
+public final class StreamThread {
+    private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
+    private static final long IDLE_POLL_MS = 100;
+
+    /** The maximum number of consecutive failures before the application stops. */
+    private static final int MAX_FAILURES_IN_A_ROW = 5;
+
+    /**
+     * A member is fenced once if it got its id from a coordinator that was replaced before it could store it. If it is
+     * fenced again within this time, another instance uses the same id.
+     */
+    private static final long FENCED_AGAIN_MS = 30_000;
+
+    private static final long IDLE_NS = IDLE_POLL_MS * 1_000_000;
+    private static final long REPLACE_DELAY_NS = 100_000_000;
+
+    private static final long DROPPED_LOG_INTERVAL_MS = 10_000;
+
+    private final Supplier<ThreadTasks> taskFactory;
+    private final long commitIntervalMs;
+    private final long idleCommitIntervalMs;
+    private final InstantSource clock;
+    private final Listener listener;
+    private final Thread thread;
+    private final Queue<EngineRequest<?>> mailbox = new ConcurrentLinkedQueue<>();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private ThreadTasks tasks;
+    private volatile Engine engine;
+    private volatile RecordSource source;
+    private volatile boolean isRunningAllTasks;
+    private boolean isWaitingForAsyncCalls;
+    private int failuresInARow;
+    private long fencingIsFatalUntilMs = Long.MIN_VALUE;
+    private long loggedDroppedCount;
+    private long nextDroppedLogMs;
+    private volatile @Nullable CompletableFuture<@Nullable Void> writeRequest;
+    private volatile @Nullable EndInputRequest endInputRequest;
+    private volatile boolean isClosing;
+    private volatile boolean isKeepingMembership;
+    private volatile boolean isPaused;
+    private volatile boolean hasEnded;
+
+    /** Receives state changes of the thread. All methods are called by the stream thread. */
+    public interface Listener {
+        /** Called when all stores have been restored and records are being processed. */
+        void running();
+
+        /** Called when the thread was running and has to restore the stores of newly assigned tasks. */
+        default void rebalancing() {}
+
+        /** Called when the thread has failed. Returns true if processing is to continue with a new engine. */
+        default boolean shouldReplace(Throwable failure) {
+            return false;
+        }
+
+        /** Called when the thread has ended. {@code failure} is null if it was closed normally. */
+        void ended(@Nullable Throwable failure);
+    }
+
+    /** A request for {@link Engine#endInput}. It is repeated if its commit fails. */
+    private record EndInputRequest(int subTopology, String node, CompletableFuture<Boolean> done) {}
+
+    private record EngineRequest<R>(Function<Engine, R> query, CompletableFuture<R> future) {
+        void execute(Engine engine) {
+            try {
+                future.complete(query.apply(engine));
+            } catch (RuntimeException e) {
+                future.completeExceptionally(e);
+            }
+        }
+    }
+
+    /**
+     * Creates the thread and its engine without starting the thread.
+     *
+     * @param commitIntervalMs the maximum time that records wait for a commit
+     * @param idleCommitIntervalMs the same if all input has been read and no commit is pending
+     */
+    public StreamThread(
+            String name,
+            Supplier<ThreadTasks> taskFactory,
+            long commitIntervalMs,
+            long idleCommitIntervalMs,
+            InstantSource clock,
+            Listener listener) {
+        this.taskFactory = taskFactory;
+        this.tasks = taskFactory.get();
+        this.engine = tasks.engine();
+        this.source = tasks.source();
+        this.commitIntervalMs = commitIntervalMs;
+        this.idleCommitIntervalMs = idleCommitIntervalMs;
+        this.clock = clock;
+        this.listener = listener;
+        this.thread = new Thread(this::run, name);
+    }
+
+    /** Starts the thread. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        Throwable failure = null;
+        boolean isContinuing = true;
+        while (isContinuing) {
+            isContinuing = false;
+            try {
+                if (failure != null) {
+                    replace(failure);
+                    failure = null;
+                }
+                while (!runUntilClosed()) {
+                    restart();
+                }
+            } catch (RuntimeException | Error e) {
+                failure = e;
+                isContinuing = !isClosing && !(e instanceof LogAccessFailure) && listener.shouldReplace(e);
+            }
+        }
+        hasEnded = true;
+        if (failure == null && !isRunningAllTasks) {
+            // Releases callers that wait until the thread is running.
+            listener.running();
+        }
+        try {
+            failure = closeResources(failure);
+            rejectRequests();
+            listener.ended(failure);
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /**
+     * Runs until the thread is closed. Returns false if a commit has failed, so that all records since the previous
+     * commit have to be processed again.
+     */
+    private boolean runUntilClosed() {
+        try {
+            engine.setSource(source);
+            engine.punctuate(clock.millis());
+            engine.setAsyncCallback(source::wakeup);
+            tasks.start();
+            loop();
+            commit();
+            if (!isKeepingMembership) {
+                tasks.leave();
+            }
+            return true;
+        } catch (RuntimeException e) {
+            if (tasks.waitsForCluster() && !isClosing && LogAccessFailure.isTimeout(e)) {
+                log.warn("{}: waiting for the cluster: {}", thread.getName(), e.getMessage());
+                return false;
+            }
+            if (LogAccessFailure.isFencedMember(e) && clock.millis() >= fencingIsFatalUntilMs) {
+                fencingIsFatalUntilMs = clock.millis() + FENCED_AGAIN_MS;
+                log.warn("{}: the group has fenced this member; joining again", thread.getName());
+                return false;
+            }
+            // Damaged stores are restored when their task is opened again.
+            if (!(e instanceof CommitFailure) && !DamagedStateException.isCauseOf(e)) {
+                throw e;
+            }
+            failuresInARow++;
+            if (failuresInARow > MAX_FAILURES_IN_A_ROW) {
+                throw e;
+            }
+            log.warn(
+                    "{}: continuing from the last commit after a failure (number {} of at most {} in a row): {}",
+                    thread.getName(),
+                    failuresInARow,
+                    MAX_FAILURES_IN_A_ROW,
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    private void replace(Throwable failure) {
+        log.error(
+                "{}: the thread failed; records since its last commit are processed again", thread.getName(), failure);
+        if (isRunningAllTasks) {
+            isRunningAllTasks = false;
+            listener.rebalancing();
+        }
+        // The pause limits the CPU time that is lost if the thread fails again immediately each time.
+        LockSupport.parkNanos(this, REPLACE_DELAY_NS);
+        restart();
+    }
+
+    private void restart() {
+        tasks.onFailure();
+        Throwable failure = closeResources(null);
+        if (failure != null) {
+            log.warn("{}: not all resources could be closed", thread.getName(), failure);
+        }
+        tasks = taskFactory.get();
+        engine = tasks.engine();
+        source = tasks.source();
+    }
+
+    private void loop() {
+        CommitSchedule times = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
+        while (!isClosing) {
+            startReadyTasks();
+            logDroppedRecords();
+            executeRequests();
+            writeStoresIfRequested();
+            endInputIfRequested();
+            finishCommitIfComplete();
+            engine.forwardAsyncResults();
+            if (tasks.isStandby()) {
+                if (isRunningAllTasks) {
+                    // The failures were caused by a takeover.
+                    failuresInARow = 0;
+                }
+                // The tasks get this time when they start.
+                engine.punctuate(clock.millis());
+                LockSupport.parkNanos(this, IDLE_NS);
+                continue;
+            }
+            if (isPaused && !tasks.isMember()) {
+                commit();
+                LockSupport.parkNanos(this, IDLE_NS);
+                continue;
+            }
+            long nowMs = clock.millis();
+            if (!isPaused) {
+                engine.punctuate(nowMs);
+            }
+            boolean mayCommit = tasks.canCommit();
+            tasks.pause(isPaused || !mayCommit && engine.isFull());
+            source.pause(engine.partitionsToPause(isWaitingForAsyncCalls));
+            boolean mayWait = engine.hasUncommitted() && mayCommit && !isPaused && !isWaitingForAsyncCalls;
+            long waitMs = mayWait
+                    ? times.waitMs(nowMs, engine.isCommitting() || engine.hasPendingAsyncCalls())
+                    : IDLE_POLL_MS;
+            waitMs = Math.min(waitMs, engine.asyncDueInMs());
+            boolean isNextKnown = engine.hasWaiting() && source.isCaughtUp();
+            SourceBatch batch = source.poll(isNextKnown ? 0 : Math.min(waitMs, IDLE_POLL_MS));
+            if (batch != null) {
+                engine.process(batch);
+                engine.processReady();
+            } else if (engine.hasWaiting() && source.isCaughtUp()) {
+                engine.processWaiting();
+            }
+            nowMs = clock.millis();
+            if (!tasks.canCommit()) {
+                // The group is rebalancing.
+                continue;
+            }
+            boolean mustWait = engine.areStoresFull();
+            boolean isDue = mustWait
+                    || engine.areOutputsFull()
+                    || engine.hasUncommitted()
+                            && times.isDue(
+                                    nowMs, batch == null && !engine.hasPendingAsyncCalls(), engine.isCommitting());
+            // While asynchronous calls are pending, no more records are read. The commit begins when the calls have
+            // completed.
+            isWaitingForAsyncCalls = isDue && engine.hasPendingAsyncCalls();
+            if (isWaitingForAsyncCalls) {
+                continue;
+            }
+            if (mustWait) {
+                commit();
+                times.began(nowMs);
+            } else if (isDue) {
+                engine.beginCommit(source::wakeup);
+                failuresInARow = engine.isCommitting() ? failuresInARow : 0;
+                times.began(nowMs);
+            }
+        }
+    }
+
+    private void finishCommitIfComplete() {
+        if (engine.isCommitComplete()) {
+            engine.finishCommit();
+            failuresInARow = 0;
+        }
+    }
+
+    private void startReadyTasks() {
+        boolean isSettledNow = tasks.startReadyTasks();
+        if (isSettledNow != isRunningAllTasks) {
+            isRunningAllTasks = isSettledNow;
+            if (isSettledNow) {
+                listener.running();
+            } else {
+                listener.rebalancing();
+            }
+        }
+    }
+
+    /** Logs the number of dropped records: at once for the first ones, then at most every ten seconds. */
+    private void logDroppedRecords() {
+        long nowMs = clock.millis();
+        if (nowMs < nextDroppedLogMs && nowMs > nextDroppedLogMs - 2 * DROPPED_LOG_INTERVAL_MS) {
+            return;
+        }
+        long dropped = engine.droppedCount();
+        if (dropped > loggedDroppedCount) {
+            log.warn(
+                    "{}: {} records have been dropped, {} of them since the last report. They were too late for their"
+                            + " window, had no key or value that an operator needs, or were skipped by an exception"
+                            + " handler",
+                    thread.getName(),
+                    dropped,
+                    dropped - loggedDroppedCount);
+            nextDroppedLogMs = nowMs + DROPPED_LOG_INTERVAL_MS;
+        }
+        // The number decreases when tasks are removed.
+        loggedDroppedCount = dropped;
+    }
+
+    private void writeStoresIfRequested() {
+        CompletableFuture<@Nullable Void> request = writeRequest;
+        if (request != null && tasks.canCommit()) {
+            engine.writeStores();
+            writeRequest = null;
+            request.complete(null);
+        }
+    }
+
+    private void endInputIfRequested() {
+        EndInputRequest request = endInputRequest;
+        if (request != null && isRunningAllTasks && tasks.canCommit()) {
+            boolean hasChanged = engine.endInput(request.subTopology(), request.node());
+            endInputRequest = null;
+            request.done().complete(hasChanged);
+        }
+    }
+
+    private void commit() {
+        if (engine.hasUncommitted()) {
+            engine.commit();
+            failuresInARow = 0;
+        } else {
+            engine.finishCommit();
+        }
+    }
+
+    private void executeRequests() {
+        for (EngineRequest<?> engineRequest = mailbox.poll(); engineRequest != null; engineRequest = mailbox.poll()) {
+            engineRequest.execute(engine);
+        }
+    }
+
+    /** Closes everything, even if closing one resource fails. Returns the first failure. */
+    private @Nullable Throwable closeResources(@Nullable Throwable before) {
+        Throwable failure = before;
+        for (AutoCloseable each : List.<AutoCloseable>of(source, engine, tasks::close)) {
+            try {
+                each.close();
+            } catch (Exception | Error e) {
+                if (failure == null) {
+                    failure = e;
+                    // The same exception may be thrown by several resources.
+                } else if (e != failure) {
+                    failure.addSuppressed(e);
+                }
+            }
+        }
+        return failure;
+    }
+
+    private void rejectRequests() {
+        CompletableFuture<@Nullable Void> request = writeRequest;
+        if (request != null) {
+            // Closing has written the stores, or there is nothing to write.
+            request.complete(null);
+        }
+        EndInputRequest end = endInputRequest;
+        if (end != null) {
+            end.done().complete(false);
+        }
+        for (EngineRequest<?> engineRequest = mailbox.poll(); engineRequest != null; engineRequest = mailbox.poll()) {
+            engineRequest.future().completeExceptionally(new IllegalStateException("The application is not running"));
+        }
+    }
+
+    /** Runs a query on a partition of a store, on the thread that owns it. May be called by any thread. */
+    public <R> CompletableFuture<R> query(String store, int partition, Function<KeyValueStore, R> query) {
+        return query(engine -> {
+            KeyValueStore part = engine.store(store, partition);
+            if (part == null) {
+                throw new IllegalStateException("Partition " + partition + " of store " + store
+                        + (tasks.isStandby()
+                                ? " is not active on this node; query the node that runs the application"
+                                : " is not on this thread"));
+            }
+            return query.apply(part);
+        });
+    }
+
+    /** Returns true if this thread runs the task. May be called by any thread. */
+    public boolean runs(TaskId task) {
+        return engine.taskIds().contains(task);
+    }
+
+    /**
+     * Returns false while the stores are being restored, because a query would have to wait for that. May be called by
+     * any thread.
+     */
+    public boolean hasTasks() {
+        return !engine.taskIds().isEmpty();
+    }
+
+    private <R> CompletableFuture<R> query(Function<Engine, R> query) {
+        CompletableFuture<R> future = new CompletableFuture<>();
+        mailbox.add(new EngineRequest<>(query, future));
+        wakeup();
+        if (hasEnded) {
+            rejectRequests();
+        }
+        return future;
+    }
+
+    /** Returns {@link Engine#unflushedChanges}. May be called by any thread. */
+    public long unflushedChanges() {
+        return engine.unflushedChanges();
+    }
+
+    /**
+     * Makes the changes durable that the stores hold in memory, and waits for this. Called by a housekeeping thread,
+     * after {@link Listener#running}.
+     */
+    public void flushStores() {
+        CompletableFuture<@Nullable Void> written = new CompletableFuture<>();
+        writeRequest = written;
+        wakeup();
+        if (hasEnded) {
+            return;
+        }
+        written.join();
+        engine.flushStores();
+    }
+
+    /** Requests {@link Engine#endInput}. Only one request may be pending. May be called by any thread. */
+    public CompletableFuture<Boolean> endInput(int subTopology, String node) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        endInputRequest = new EndInputRequest(subTopology, node, done);
+        wakeup();
+        if (hasEnded) {
+            rejectRequests();
+        }
+        return done;
+    }
+
+    /** Returns the current {@link Engine#droppedCounts}. May be called by any thread. */
+    public CompletableFuture<Map<TaskId, Long>> droppedCounts() {
+        return query(Engine::droppedCounts);
+    }
+
+    /**
+     * Pauses processing after a commit, or resumes it. Queries are answered while the thread is paused. May be called
+     * by any thread.
+     */
+    public void pause(boolean isPausing) {
+        isPaused = isPausing;
+        wakeup();
+    }
+
+    /** Returns the name of the thread. */
+    public String name() {
+        return thread.getName();
+    }
+
+    /** Returns the ids of the tasks that this thread runs. May be called by any thread. */
+    public Set<TaskId> taskIds() {
+        return engine.taskIds();
+    }
+
+    /** Returns true if all assigned tasks are running. May be called by any thread. */
+    public boolean isRunning() {
+        return isRunningAllTasks && !hasEnded;
+    }
+
+    /** Returns true if the thread has ended. */
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /**
+     * Stops the thread like {@link #close}, but the thread does not leave the group, so that its tasks are kept for an
+     * instance with the same id. May be called by any thread.
+     */
+    public void closeWithoutLeaving() {
+        isKeepingMembership = true;
+        close();
+    }
+
+    /** Requests the thread to commit and end. May be called by any thread. */
+    public void close() {
+        isClosing = true;
+        wakeup();
+    }
+
+    private void wakeup() {
+        source.wakeup();
+        LockSupport.unpark(thread);
+    }
+
+    /** Returns true if the thread has ended within the timeout. */
+    public boolean awaitEnd(long timeoutMs) throws InterruptedException {
+        return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,100 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.state.changelog.ChangelogRestore;
+import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the stores of tasks and restores them from their changelogs. Owned by the thread that uses it. */
+final class TaskStores {
+    /**
+     * The minimum heap size of a task's stores, even if the configured cache is smaller, because the changes of a
+     * commit are kept on the heap.
+     */
+    private static final long MIN_TASK_CACHE_BYTES = 256 * 1024;
+
+    /** How long changelogs keep deletions. A store that was not updated for longer is restored from the beginning. */
+    private static final long DELETE_RETENTION_MS = 86_400_000;
+
+    private final TaskPlan taskPlan;
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final StoreOpener opener;
+
+    TaskStores(TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener opener) {
+        this.taskPlan = taskPlan;
+        this.config = config;
+        this.logClient = logClient;
+        this.opener = opener;
+    }
+
+    /** Returns the heap size that each of the tasks with stores may use. */
+    long cacheBytes(long statefulTasks) {
+        return Math.max(MIN_TASK_CACHE_BYTES, config.maxCacheBytes() / Math.max(1, statefulTasks));
+    }
+
+    void createChangelogs(SubTopology part) {
+        int tasks = taskPlan.partitions().getOrDefault(part.id(), 0);
+        part.stores().stream().filter(StoreSpec::isLogged).forEach(store -> {
+            String topic = config.changelogTopic(store.name());
+            Map<String, String> topicConfig = new HashMap<>(store.shape().changelogConfig());
+            // The restoration depends on this value, so the default of the log is not used.
+            topicConfig.put("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
+            topicConfig.putAll(opener.changelogSettings());
+            topicConfig.putAll(store.changelogConfig());
+            logClient.createTopicIfAbsent(topic, tasks, topicConfig);
+            int present = logClient.partitionCount(topic);
+            if (present != tasks) {
+                throw new StartFailure(
+                        "Changelog " + topic + " has " + present + " partitions, but its sub-topology has " + tasks
+                                + " tasks. The number of partitions of a source topic may have been changed. Reset the"
+                                + " application: delete its changelogs, offsets and state directory");
+            }
+        });
+    }
+
+    /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */
+    @Nullable
+    StateStores open(SubTopology part, int partition, long cacheBytes) {
+        return part.stores().isEmpty()
+                ? null
+                : new StateStores(
+                        part.stores(), opener.open(new TaskId(part.id(), partition), part.stores()), cacheBytes);
+    }
+
+    /** Replays the changelogs of all stores up to their ends. Returns the number of replayed changes. */
+    long restore(SubTopology part, int partition, StateStores opened, long nowMs) {
+        TaskId task = new TaskId(part.id(), partition);
+        long replayed = 0;
+        for (String store : logged(part)) {
+            try (ChangelogReader changelog = logClient.changelog(config.changelogTopic(store), partition)) {
+                RestoreProgress progress = opener.onRestoreStart(task, store);
+                ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
+                opener.onRestored(task, store, outcome);
+                replayed += outcome.records();
+            }
+        }
+        return replayed;
+    }
+
+    /** Returns the position of the stores as a sum of changelog offsets. */
+    static long position(StateStores stores) {
+        return stores.all().stream()
+                .mapToLong(store -> Math.max(0, stores.position(store.name())))
+                .sum();
+    }
+
+    static List<String> logged(SubTopology part) {
+        return part.stores().stream()
+                .filter(StoreSpec::isLogged)
+                .map(StoreSpec::name)
+                .toList();
+    }
+}

@@ -1,0 +1,55 @@
+package io.splashdam.engine.runtime;
+
+/**
+ * Manages the work of a stream thread: its engine, its source, and the way in which it gets its tasks. After a failed
+ * commit it is replaced by a new one. Owned by the stream thread.
+ */
+public interface ThreadTasks {
+    /** Returns the engine that runs the tasks. */
+    Engine engine();
+
+    /** Returns the source of the tasks' records. */
+    RecordSource source();
+
+    /** Starts the work. Called once. */
+    void start();
+
+    /** Starts tasks that have been restored. Returns true if all assigned tasks are running. */
+    default boolean startReadyTasks() {
+        return true;
+    }
+
+    /**
+     * Returns true if the tasks are assigned by a group. The source must then be polled even if nothing is to be read.
+     */
+    default boolean isMember() {
+        return false;
+    }
+
+    /** Returns false while the group would reject a commit, so that the commit has to wait. */
+    default boolean canCommit() {
+        return true;
+    }
+
+    /** Pauses or resumes reading. Records that have already been read wait for a commit. */
+    default void pause(boolean isOn) {}
+
+    /** Returns true while another instance runs the tasks, so that there is nothing to read. */
+    default boolean isStandby() {
+        return false;
+    }
+
+    /** Returns true if the work is started again for as long as the cluster does not respond. */
+    default boolean waitsForCluster() {
+        return false;
+    }
+
+    /** Called when the work has failed and is about to be replaced. */
+    default void onFailure() {}
+
+    /** Leaves the group, so that other members get the tasks at once. */
+    default void leave() {}
+
+    /** Releases the remaining resources. Called after the engine and the source have been closed. */
+    default void close() {}
+}

@@ -1,0 +1,18 @@
+/**
+ * Runs the tasks of an application: reads records, processes them and commits the results. The log is accessed through
+ * the interfaces {@link LogClient}, {@link RecordSource} and {@link OutputTransaction}.
+ *
+ * <pre>
+ *   StreamThread ─ poll ─► RecordSource
+ *        │ process ─► Engine ─► tasks ─► in-memory partitions ─► tasks
+ *        │ commit  ─► CommitCycle ─► OutputTransaction ─► stores
+ *   GlobalStreamThread ─ poll ─► RecordSource ─► GlobalStores ◄─ read by every thread
+ * </pre>
+ *
+ * <p>Each stream thread owns its engine, the tasks of this engine, its source and its transaction. Threads share no
+ * state, except the global stores. Other threads send their requests to the mailbox of the stream thread.
+ */
+@NullMarked
+package io.splashdam.engine.runtime;
+
+import org.jspecify.annotations.NullMarked;

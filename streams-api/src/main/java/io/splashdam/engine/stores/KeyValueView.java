@@ -1,0 +1,146 @@
+package io.splashdam.engine.stores;
+
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyRange;
+import io.splashdam.state.StateCursor;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.state.serde.SerdeMismatch;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.state.KeyValueIterator;
+import io.splashdam.streams.state.KeyValueStore;
+import java.util.List;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+
+/** A store of bytes in its own types. Owned by the task's thread. */
+class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> {
+    private final io.splashdam.state.KeyValueStore store;
+    private final Serde<K> keySerde;
+    private final Serde<V> valueSerde;
+    private final ByteSink bytes = new ByteSink(64);
+
+    KeyValueView(io.splashdam.state.KeyValueStore store, Serde<K> keySerde, Serde<V> valueSerde) {
+        super(keySerde);
+        this.store = store;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+    }
+
+    @Override
+    public String name() {
+        return store.name();
+    }
+
+    private int slot(K key) {
+        bytes.clear();
+        SerdeMismatch.write(keySerde, key, bytes);
+        return store.slot(bytes.array(), 0, bytes.size());
+    }
+
+    private @Nullable V value(int slot) {
+        store.load();
+        return store.isUnexpired(slot)
+                ? valueSerde.deserialize(store.arena(), store.valueAt(slot), store.valueLength(slot))
+                : null;
+    }
+
+    private void put(int slot, @Nullable V value) {
+        if (value == null) {
+            store.delete(slot);
+        } else {
+            bytes.clear();
+            SerdeMismatch.write(valueSerde, value, bytes);
+            store.put(slot, bytes.array(), 0, bytes.size());
+        }
+    }
+
+    @Override
+    public @Nullable V get(K key) {
+        return value(slot(key));
+    }
+
+    @Override
+    public void put(K key, @Nullable V value) {
+        put(slot(key), value);
+    }
+
+    @Override
+    public @Nullable V putIfAbsent(K key, V value) {
+        int slot = slot(key);
+        V present = value(slot);
+        if (present == null) {
+            put(slot, value);
+        }
+        return present;
+    }
+
+    @Override
+    public void putAll(List<KeyValue<K, V>> entries) {
+        for (KeyValue<K, V> entry : entries) {
+            K key = entry.key;
+            if (key == null) {
+                throw new IllegalArgumentException(
+                        "Expected a key for each entry of store " + name() + ", but one is null");
+            }
+            put(key, entry.value);
+        }
+    }
+
+    @Override
+    public @Nullable V delete(K key) {
+        int slot = slot(key);
+        V present = value(slot);
+        put(slot, null);
+        return present;
+    }
+
+    @Override
+    protected KeyValueIterator<K, V> entries(KeyRange keys) {
+        return new Entries(store.range(keys));
+    }
+
+    @Override
+    public long approximateNumEntries() {
+        return store.approximateCount();
+    }
+
+    private final class Entries implements KeyValueIterator<K, V> {
+        private final StateCursor cursor;
+        private boolean hasNext;
+
+        Entries(StateCursor cursor) {
+            this.cursor = cursor;
+            this.hasNext = cursor.next();
+        }
+
+        @Override
+        public boolean hasNext() {
+            return hasNext;
+        }
+
+        @Override
+        public K peekNextKey() {
+            if (!hasNext) {
+                throw new NoSuchElementException("Expected another entry, but the range ends here");
+            }
+            byte[] key = cursor.key();
+            return keySerde.deserialize(key, 0, key.length);
+        }
+
+        @Override
+        public KeyValue<K, V> next() {
+            if (!hasNext) {
+                throw new NoSuchElementException("Expected another entry, but the range ends here");
+            }
+            byte[] value = cursor.value();
+            KeyValue<K, V> entry = KeyValue.pair(peekNextKey(), valueSerde.deserialize(value, 0, value.length));
+            hasNext = cursor.next();
+            return entry;
+        }
+
+        @Override
+        public void close() {
+            cursor.close();
+        }
+    }
+}

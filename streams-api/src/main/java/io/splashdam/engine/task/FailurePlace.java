@@ -1,0 +1,27 @@
+package io.splashdam.engine.task;
+
+import io.splashdam.engine.processor.Headers;
+import io.splashdam.streams.errors.ErrorHandlerContext;
+import org.jspecify.annotations.Nullable;
+
+/** An {@link ErrorHandlerContext}. */
+@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+public record FailurePlace(
+        @Nullable String topic,
+        int partition,
+        long offset,
+        Headers headers,
+        String processorNodeId,
+        String taskId,
+        long timestamp,
+        byte @Nullable [] sourceRawKey,
+        byte @Nullable [] sourceRawValue)
+        implements ErrorHandlerContext {
+    @Override
+    public String toString() {
+        String read = topic == null
+                ? "no input record"
+                : "topic " + topic + ", partition " + partition + ", offset " + (offset < 0 ? "unknown" : "" + offset);
+        return read + ", operator " + processorNodeId + ", task " + taskId;
+    }
+}

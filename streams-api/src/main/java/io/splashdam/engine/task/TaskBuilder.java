@@ -1,0 +1,434 @@
+package io.splashdam.engine.task;
+
+import io.splashdam.engine.operator.KeyPrefixPartitioner;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.OperatorFailureHandler;
+import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.Punctuations;
+import io.splashdam.engine.operator.RowPartitioner;
+import io.splashdam.engine.operator.RowTimestampExtractor;
+import io.splashdam.engine.operator.RowTopicExtractor;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.TaskThread;
+import io.splashdam.engine.stores.SharedStore;
+import io.splashdam.engine.time.CombinedWatermark;
+import io.splashdam.engine.topology.FlushStages;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.RowByRowNodes;
+import io.splashdam.engine.topology.SinkNode;
+import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.engine.topology.TopologyNode;
+import io.splashdam.engine.topology.WatermarkedSubTopologies;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a task from its sub-topology. Each instance builds one task and is used by the thread that starts it. */
+public final class TaskBuilder {
+    private final ProcessorTopology topology;
+    private final SubTopology part;
+    private final int partition;
+    private final Environment environment;
+    private final Map<String, Output> outputs = new HashMap<>();
+    private final Map<String, Operator> operators = new LinkedHashMap<>();
+    private final TaskProgress taskProgress;
+    private final Map<String, Object> shared = new HashMap<>();
+    private final FailurePolicy policy;
+    private final Punctuations punctuations;
+
+    /**
+     * Holds the environment of a task.
+     *
+     * @param handlers decide what happens to records that cannot be read, processed or written
+     * @param localPartitions the in-memory partitions by repartition topic; null if repartition topics are topics of
+     *     the log
+     * @param logTopic returns the name of a topic in the log for its name in the topology
+     * @param changelogTopic returns the name of a store's changelog
+     * @param shared returns a global store by its name, or null if there is none
+     * @param nowMs the wall-clock time in milliseconds since 1970
+     * @param thread the thread that runs the task
+     */
+    public record Environment(
+            String applicationId,
+            Outputs outputs,
+            DefaultSerdes serdes,
+            ExceptionHandlers handlers,
+            boolean isCaching,
+            @Nullable Map<String, List<LocalPartition>> localPartitions,
+            UnaryOperator<String> logTopic,
+            Function<String, String> changelogTopic,
+            Function<String, @Nullable SharedStore> shared,
+            long nowMs,
+            TaskThread thread) {}
+
+    /** Creates a builder for the task that runs a sub-topology for one partition. */
+    public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
+        this.partition = partition;
+        this.taskProgress = new TaskProgress(
+                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null);
+        this.policy = new FailurePolicy(
+                new TaskId(part.id(), partition).toString(),
+                taskProgress,
+                environment.handlers(),
+                environment.outputs());
+        this.punctuations = new Punctuations(policy.failureHandler());
+        this.topology = topology;
+        this.part = part;
+        this.environment = environment;
+    }
+
+    /**
+     * Checks that every source, sink and store has serdes. Called before anything is opened.
+     *
+     * @throws TopologyException if a serde is missing
+     */
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes) {
+        check(topology, serdes, true);
+    }
+
+    /**
+     * Checks that every source, sink and store has serdes.
+     *
+     * @param isLocal true if records are repartitioned in memory, so that values that are never read need no serde
+     */
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean isLocal) {
+        List<SubTopology> all = new ArrayList<>(topology.subTopologies());
+        all.addAll(topology.globals());
+        for (SubTopology part : all) {
+            for (SourceNode source : part.sources()) {
+                serdes.key(source.name(), source.keySerde());
+                if (!isLocal || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
+                    serdes.value(source.name(), source.valueSerde());
+                }
+            }
+            for (StoreSpec store : part.stores()) {
+                serdes.key(
+                        "store " + store.name(),
+                        topology.storeSerdes(store.name()).key());
+                serdes.value(
+                        "store " + store.name(),
+                        topology.storeSerdes(store.name()).value());
+            }
+            for (SinkNode sink : part.sinks()) {
+                serdes.key(sink.name(), sink.keySerde());
+                if (!isLocal || !isValueless(topology, sink.topic())) {
+                    serdes.value(sink.name(), sink.valueSerde());
+                }
+            }
+        }
+    }
+
+    /**
+     * Builds the task.
+     *
+     * @param stores the restored stores; null if the sub-topology has none
+     * @throws TopologyException if a serde is missing
+     */
+    public Task build(@Nullable StateStores stores) {
+        taskProgress.wallClock(environment.nowMs());
+        Set<String> oneAtATime = RowByRowNodes.of(part);
+        for (TopologyNode topologyNode : part.nodes()) {
+            outputs.put(
+                    topologyNode.name(), new Output(oneAtATime.contains(topologyNode.name()), policy.failureHandler()));
+        }
+        Map<String, TaskSource> sources = new LinkedHashMap<>();
+        for (TopologyNode topologyNode : part.nodes()) {
+            if (topologyNode instanceof SourceNode source) {
+                TaskSource entry = source(source);
+                source.topics().forEach(topic -> sources.put(topic, entry));
+            } else if (topologyNode instanceof ProcessorNode processor) {
+                join(topologyNode, operator(processor, stores));
+            } else if (topologyNode instanceof SinkNode sink) {
+                join(topologyNode, sink(sink));
+            }
+        }
+        Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
+        for (StoreSpec store : part.stores()) {
+            if (store.isLogged()) {
+                String topic = environment.changelogTopic().apply(store.name());
+                changelogs.put(store.name(), environment.outputs().topic(topic));
+            }
+        }
+        return new Task(
+                new TaskId(part.id(), partition),
+                sources,
+                FlushStages.of(topology),
+                operators,
+                stores,
+                changelogs,
+                taskProgress,
+                punctuations);
+    }
+
+    private Output output(String node) {
+        Output output = outputs.get(node);
+        if (output == null) {
+            throw new IllegalStateException("Expected an output of node " + node + ", but found none");
+        }
+        return output;
+    }
+
+    private void join(TopologyNode topologyNode, Operator operator) {
+        operators.put(topologyNode.name(), operator);
+        boolean isGuarded = topologyNode instanceof ProcessorNode processor
+                && processor.operator() instanceof OperatorFactory factory
+                && factory.runsUserCode();
+        topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, isGuarded));
+    }
+
+    private TaskSource source(SourceNode source) {
+        boolean isLocal = environment.localPartitions() != null;
+        boolean isValueless = isLocal && source.topics().stream().allMatch(topic -> isValueless(topology, topic));
+        boolean isOfChanges = !isLocal && source.topics().stream().allMatch(topology::hasChangeValues);
+        Serde<?> keySerde = environment.serdes().key(source.name(), source.keySerde());
+        String topicInLog = topicInLog(source);
+        return new TaskSource(
+                topicInLog,
+                new TaskInput(
+                        output(source.name()),
+                        taskProgress,
+                        punctuations,
+                        topicInLog == null ? source.topics().get(0) : topicInLog,
+                        partition,
+                        needsProgress(),
+                        policy.isDeserializingEagerly()
+                                ? new EagerDeserializer(source.name(), policy, taskProgress, !isValueless)
+                                : null,
+                        policy.failureHandler() != null || policy.isDeserializingEagerly()),
+                keySerde,
+                isValueless
+                        ? OmittedValueSerde.INSTANCE
+                        : environment.serdes().value(source.name(), source.valueSerde()),
+                new TimestampAssigner(
+                        source.name(),
+                        source.timestampExtractor() instanceof RowTimestampExtractor times ? times : null),
+                source.watermarks(),
+                isOfChanges ? new ChangeCodec() : null);
+    }
+
+    /** Returns the name that a repartition topic would have on a cluster, or null for other topics. */
+    private @Nullable String topicInLog(SourceNode source) {
+        String topic = source.topics().get(0);
+        return topology.isRepartition(topic) ? environment.applicationId() + "-" + topic : null;
+    }
+
+    private boolean needsProgress() {
+        return part.nodes().stream()
+                .anyMatch(topologyNode -> topologyNode instanceof ProcessorNode processor
+                        && processor.operator() instanceof OperatorFactory factory
+                        && factory.needsExactStreamTime());
+    }
+
+    private Operator operator(ProcessorNode node, @Nullable StateStores stores) {
+        if (!(node.operator() instanceof OperatorFactory factory)) {
+            throw new TopologyException("processor " + node.name() + " has no operator");
+        }
+        return factory.create(new Context(node, stores));
+    }
+
+    private Operator sink(SinkNode sink) {
+        RowPartitioner partitioner = sink.partitioner() instanceof RowPartitioner chosen ? chosen : null;
+        int keyEndBytes =
+                sink.partitioner() instanceof KeyPrefixPartitioner beginning ? beginning.withoutLastBytes() : 0;
+        List<LocalPartition> localPartitions = environment.localPartitions() == null
+                ? null
+                : environment.localPartitions().get(sink.topic());
+        DefaultSerdes serdes = environment.serdes();
+        Serde<?> keySerde = serdes.key(sink.name(), sink.keySerde());
+        if (localPartitions != null) {
+            boolean isValueless = isValueless(topology, sink.topic());
+            Serde<?> valueSerde =
+                    isValueless ? OmittedValueSerde.INSTANCE : serdes.value(sink.name(), sink.valueSerde());
+            return new LocalExchange(
+                    sink.topic(),
+                    localPartitions,
+                    keySerde,
+                    valueSerde,
+                    !isValueless,
+                    partitioner,
+                    new SinkSerializer(sink.name(), sink.topic(), policy));
+        }
+        Serde<?> valueSerde = serdes.value(sink.name(), sink.valueSerde());
+        if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
+            return new DynamicTopicSink(
+                    topics,
+                    taskProgress,
+                    topic -> new TopicSink(
+                            topic,
+                            partitioner,
+                            keyEndBytes,
+                            environment.outputs().topic(topic),
+                            keySerde,
+                            valueSerde,
+                            null,
+                            partition,
+                            new SinkSerializer(sink.name(), topic, policy)));
+        }
+        Outputs.TopicOutput topic =
+                environment.outputs().topic(environment.logTopic().apply(sink.topic()));
+        return new TopicSink(
+                sink.topic(),
+                partitioner,
+                keyEndBytes,
+                topic,
+                keySerde,
+                valueSerde,
+                topology.hasChangeValues(sink.topic()) ? new ChangeCodec() : null,
+                partition,
+                new SinkSerializer(sink.name(), sink.topic(), policy));
+    }
+
+    /** Returns true if no operator behind a repartition topic reads values. */
+    private static boolean isValueless(ProcessorTopology topology, String topic) {
+        if (!topology.isRepartition(topic)) {
+            return false;
+        }
+        for (SubTopology part : topology.subTopologies()) {
+            for (SourceNode source : part.sources()) {
+                if (source.topics().contains(topic)
+                        && !part.childrenOf(source.name()).stream().allMatch(TaskBuilder::ignoresValues)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean ignoresValues(TopologyNode topologyNode) {
+        return topologyNode instanceof ProcessorNode processor
+                && processor.operator() instanceof OperatorFactory factory
+                && factory.ignoresValues();
+    }
+
+    private final class Context implements OperatorContext {
+        private final ProcessorNode node;
+        private final @Nullable StateStores stores;
+
+        Context(ProcessorNode node, @Nullable StateStores stores) {
+            this.node = node;
+            this.stores = stores;
+        }
+
+        @Override
+        public String name() {
+            return node.name();
+        }
+
+        @Override
+        public String applicationId() {
+            return environment.applicationId();
+        }
+
+        @Override
+        public Map<String, Object> appConfigs() {
+            return environment.serdes().appConfigs();
+        }
+
+        @Override
+        public String taskId() {
+            return new TaskId(part.id(), partition).toString();
+        }
+
+        @Override
+        public int partition() {
+            return partition;
+        }
+
+        @Override
+        public @Nullable SharedStore sharedStore(String name) {
+            return environment.shared().apply(name);
+        }
+
+        @Override
+        // The same name is always used with the same type.
+        @SuppressWarnings("unchecked")
+        public <T> T shared(String name, Supplier<T> factory) {
+            return (T) shared.computeIfAbsent(name, any -> factory.get());
+        }
+
+        @Override
+        public TaskProgress progress() {
+            return taskProgress;
+        }
+
+        @Override
+        public Punctuations punctuations() {
+            return punctuations;
+        }
+
+        @Override
+        public TaskThread thread() {
+            return environment.thread();
+        }
+
+        @Override
+        public @Nullable OperatorFailureHandler failureHandler() {
+            // The upstream operator may have replaced the handler for its children.
+            return TaskBuilder.this.output(node.parents().get(0)).failureHandler();
+        }
+
+        @Override
+        public Output output() {
+            return TaskBuilder.this.output(node.name());
+        }
+
+        @Override
+        public KeyValueStore store(String name) {
+            if (stores == null || !node.stores().contains(name)) {
+                throw new TopologyException("processor " + node.name() + " is not connected to store " + name
+                        + "; name it where the processor is added, or with connectProcessorAndStateStores");
+            }
+            return stores.store(name);
+        }
+
+        @Override
+        public Serde<?> storeKeySerde(String name) {
+            return keySerde(topology.storeSerdes(name).key());
+        }
+
+        @Override
+        public long storeWindowSizeMs(String name) {
+            return topology.storeSerdes(name).windowSizeMs();
+        }
+
+        @Override
+        public Serde<?> storeValueSerde(String name) {
+            return valueSerde(topology.storeSerdes(name).value());
+        }
+
+        @Override
+        public boolean isCaching() {
+            return environment.isCaching()
+                    // Event time would overtake changes that are held back until the commit.
+                    && !taskProgress.usesWatermarks();
+        }
+
+        @Override
+        public Serde<?> keySerde(@Nullable Serde<?> chosen) {
+            return environment.serdes().key(node.name(), chosen);
+        }
+
+        @Override
+        public Serde<?> valueSerde(@Nullable Serde<?> chosen) {
+            return environment.serdes().value(node.name(), chosen);
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.splashdam.engine.topology;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.errors.TopologyException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Collects the nodes and stores of a topology and rejects invalid ones. Not thread-safe. */
+public final class TopologyBuilder {
+    private final Map<String, TopologyNode> nodes = new LinkedHashMap<>();
+    private final Map<String, StoreSpec> stores = new LinkedHashMap<>();
+    private final Map<String, StoreSerdes> storeSerdes = new LinkedHashMap<>();
+    private final Map<String, Repartition> repartitions = new LinkedHashMap<>();
+    private final Map<String, Set<String>> joined = new LinkedHashMap<>();
+    private final Set<String> globalSources = new LinkedHashSet<>();
+    private final Set<String> globalStores = new LinkedHashSet<>();
+    private final List<ConnectorRef> connectors = new ArrayList<>();
+
+    /**
+     * Adds a node.
+     *
+     * @throws TopologyException if the name is already used, a parent is unknown, or another source reads the same
+     *     topic
+     */
+    public TopologyBuilder add(TopologyNode topologyNode) {
+        if (topologyNode.name().isBlank()) {
+            throw new TopologyException("a node has no name");
+        }
+        if (nodes.containsKey(topologyNode.name())) {
+            throw new TopologyException(
+                    "two nodes are named " + topologyNode.name() + "; give one of them another name with Named.as");
+        }
+        for (String parent : topologyNode.parents()) {
+            if (parent.equals(topologyNode.name())) {
+                throw new TopologyException("node " + parent + " is its own parent, which would create a cycle;"
+                        + " name the node that its records come from");
+            }
+            if (!nodes.containsKey(parent)) {
+                throw new TopologyException("node " + topologyNode.name() + " has the unknown parent " + parent
+                        + "; add " + parent + " before it");
+            }
+            if (nodes.get(parent) instanceof SinkNode) {
+                throw new TopologyException("node " + topologyNode.name() + " has the sink " + parent
+                        + " as its parent; a sink has no children: read its topic with another source");
+            }
+        }
+        if (topologyNode instanceof SourceNode source) {
+            checkTopics(source);
+        }
+        if (topologyNode instanceof ProcessorNode processor) {
+            checkStores(processor);
+        }
+        nodes.put(topologyNode.name(), topologyNode);
+        return this;
+    }
+
+    private void checkTopics(SourceNode source) {
+        if (source.topics().isEmpty() && source.pattern() == null) {
+            throw new TopologyException("source " + source.name() + " reads no topic");
+        }
+        for (TopologyNode topologyNode : nodes.values()) {
+            if (topologyNode instanceof SourceNode other) {
+                checkPattern(source, other);
+                checkPattern(other, source);
+                for (String topic : source.topics()) {
+                    if (other.topics().contains(topic)) {
+                        throw new TopologyException("topic " + topic + " is read by " + other.name() + " and by "
+                                + source.name() + "; call stream once and use its result twice");
+                    }
+                }
+            }
+        }
+    }
+
+    private static void checkPattern(SourceNode source, SourceNode other) {
+        Pattern pattern = source.pattern();
+        if (pattern == null) {
+            return;
+        }
+        for (String topic : other.topics()) {
+            if (pattern.matcher(topic).matches()) {
+                throw new TopologyException("topic " + topic + " is read by " + other.name()
+                        + " and also matches the pattern " + pattern + " of " + source.name()
+                        + "; use a more specific pattern");
+            }
+        }
+    }
+
+    private void checkStores(ProcessorNode processor) {
+        for (String store : processor.stores()) {
+            if (!stores.containsKey(store)) {
+                throw new TopologyException("processor " + processor.name() + " uses the unknown store " + store
+                        + "; add it before, with addStateStore");
+            }
+            if (globalStores.contains(store)) {
+                throw new TopologyException("processor " + processor.name() + " is connected to the global store "
+                        + store + "; remove the connection: every processor can read global stores without one");
+            }
+        }
+    }
+
+    /**
+     * Adds a state store.
+     *
+     * @throws TopologyException if the name is already used
+     */
+    public TopologyBuilder addStore(StoreSpec store, StoreSerdes serdes) {
+        storeSerdes.put(store.name(), serdes);
+        if (stores.putIfAbsent(store.name(), store) != null) {
+            throw new TopologyException(
+                    "two stores are named " + store.name() + "; give one of them another name with Materialized.as");
+        }
+        StoreSpec expiry = store.expiry();
+        return expiry == null ? this : addStore(expiry, new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()));
+    }
+
+    /**
+     * Adds a global store, which all tasks can read. The processor fills it with the records of {@code source}.
+     *
+     * @throws TopologyException for the same reasons as {@link #add} and {@link #addStore}
+     */
+    public TopologyBuilder addGlobal(StoreSpec store, StoreSerdes serdes, SourceNode source, ProcessorNode processor) {
+        if (source.topics().size() != 1) {
+            throw new TopologyException("global store " + store.name() + " must be filled from exactly one topic,"
+                    + " but its source reads " + source.topics());
+        }
+        if (store.shape().isExpiring()) {
+            throw new TopologyException("the global store " + store.name()
+                    + " cannot have a time to live, because each instance would delete rows on its own;"
+                    + " write deletions to its topic instead");
+        }
+        addStore(store, serdes);
+        add(source);
+        add(processor);
+        globalSources.add(source.name());
+        globalStores.add(store.name());
+        return this;
+    }
+
+    /** Connects a processor that has already been added to another store. */
+    public TopologyBuilder connect(String processor, String store) {
+        if (!(nodes.get(processor) instanceof ProcessorNode node)) {
+            throw new TopologyException("there is no processor " + processor + " to connect to store " + store);
+        }
+        if (!node.stores().contains(store)) {
+            List<String> connected = new ArrayList<>(node.stores());
+            connected.add(store);
+            ProcessorNode replaced = new ProcessorNode(processor, node.parents(), node.operator(), connected);
+            checkStores(replaced);
+            nodes.put(processor, replaced);
+        }
+        return this;
+    }
+
+    /** Adds a repartition topic with as many partitions as its input. */
+    public TopologyBuilder addRepartition(String topic) {
+        return addRepartition(new Repartition(topic, 0, false));
+    }
+
+    /**
+     * Adds a repartition topic.
+     *
+     * @throws TopologyException if the name is already used
+     */
+    public TopologyBuilder addRepartition(Repartition repartition) {
+        if (repartitions.putIfAbsent(repartition.topic(), repartition) != null) {
+            throw new TopologyException("two repartition topics are named " + repartition.topic()
+                    + "; give one of them another name with Grouped.as");
+        }
+        return this;
+    }
+
+    /**
+     * Declares that an operator joins the records of several nodes by key. The topics behind these nodes must have the
+     * same number of partitions.
+     */
+    public TopologyBuilder join(String operator, String... inputs) {
+        joined.computeIfAbsent(operator, any -> new LinkedHashSet<>()).addAll(List.of(inputs));
+        return this;
+    }
+
+    /**
+     * Adds a connector that runs together with the topology.
+     *
+     * @throws TopologyException if another connector uses the same topic
+     */
+    public TopologyBuilder add(ConnectorRef connectorRef) {
+        for (ConnectorRef other : connectors) {
+            if (other.topic().equals(connectorRef.topic())) {
+                throw new TopologyException("two connectors are named " + connectorRef.topic()
+                        + "; give one of them another name and its own topic");
+            }
+        }
+        connectors.add(connectorRef);
+        return this;
+    }
+
+    /**
+     * Returns the topology.
+     *
+     * @throws TopologyException if there is no source
+     */
+    public ProcessorTopology build() {
+        if (nodes.values().stream().noneMatch(SourceNode.class::isInstance)) {
+            throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
+        }
+        return new ProcessorTopology(graph());
+    }
+
+    /** Returns the graph of everything that has been added so far. */
+    public TopologyGraph graph() {
+        return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors);
+    }
+}

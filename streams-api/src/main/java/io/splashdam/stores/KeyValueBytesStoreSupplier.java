@@ -1,6 +1,0 @@
-package io.splashdam.stores;
-
-import io.splashdam.state.ValueLayout;
-
-/** The name and layout of a store. */
-public record KeyValueBytesStoreSupplier(String name, ValueLayout layout) implements StoreSupplier {}

@@ -1,0 +1,396 @@
+package io.splashdam.streams;
+
+import io.splashdam.engine.app.StreamsSettings;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.task.DefaultSerdes;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.state.rocksdb.RocksMemory;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.processor.TimestampExtractor;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of an application. Cannot be wrong: each is checked when the record is made.
+ *
+ * <pre>{@code
+ * AppConfig config = AppConfig.of("word-count")
+ *         .withStateDir(Path.of("state"))
+ *         .withDefaultSerdes(Serdes.String(), Serdes.String());
+ * }</pre>
+ *
+ * @param applicationId {@code application.id}: the group whose offsets are committed, and the beginning of its topics' names
+ * @param stateDir {@code state.dir}
+ * @param store {@code default.dsl.store}
+ * @param guarantee {@code processing.guarantee}: {@code exactly_once} (also {@code exactly_once_v2}) or {@code at_least_once}
+ * @param commitIntervalMs {@code commit.interval.ms}: how long records may wait for a commit
+ * @param idleCommitIntervalMs {@code commit.idle.interval.ms}: the same when all input has been read; {@link #AUTOMATIC}: what suits the
+ *     log, a few milliseconds in the process of the broker, else {@code commit.interval.ms}
+ * @param maxCacheBytes {@code statestore.cache.max.bytes}: heap for changed and lately used entries of all tables; 0 emits every update
+ * @param maxCommitBytes {@code commit.max.bytes}: a commit comes early when its outputs have grown to this
+ * @param stateMemoryBytes {@code state.memory}: native memory of all stores in this process; the first application's counts
+ * @param stateFlushIntervalMs {@code state.flush.interval.ms}: a kill leaves at most this much to be replayed, and less when much has
+ *     changed or nothing changes any more
+ * @param offsetReset {@code auto.offset.reset}
+ * @param exchange {@code exchange}: {@code local} or {@code topic}; null: {@code topic} on a cluster, else {@code local}
+ * @param purgeIntervalMs {@code repartition.purge.interval.ms}: how often what has been read of repartition topics is deleted
+ * @param handlers {@code deserialization.exception.handler}, {@code processing.exception.handler},
+ *     {@code production.exception.handler}, {@code errors.dead.letter.queue.topic.name}
+ * @param standbyReplicas {@code num.standby.replicas}: how many other processes keep a copy of each store ({@code exchange=topic})
+ * @param threads {@code num.stream.threads}: under {@code exchange=local} unconnected parts of a topology run on as
+ *     many threads as there are parts, up to this; under {@code topic} tasks are shared by all threads of all instances
+ * @param defaultTimestampExtractor {@code default.timestamp.extractor}: for topics that are read without one
+ * @param given every setting as it was given: processors see them, and names that are the application's own
+ */
+public record AppConfig(
+        String applicationId,
+        Path stateDir,
+        StoreKind store,
+        ProcessingGuarantee guarantee,
+        long commitIntervalMs,
+        long idleCommitIntervalMs,
+        long maxCacheBytes,
+        long maxCommitBytes,
+        long stateMemoryBytes,
+        long stateFlushIntervalMs,
+        OffsetReset offsetReset,
+        @Nullable Exchange exchange,
+        long purgeIntervalMs,
+        ExceptionHandlers handlers,
+        int standbyReplicas,
+        int threads,
+        @Nullable Serde<?> defaultKeySerde,
+        @Nullable Serde<?> defaultValueSerde,
+        @Nullable TimestampExtractor defaultTimestampExtractor,
+        Map<String, Object> given)
+        implements SettingNames {
+    /** A number that the application chooses by the log that it runs on. */
+    public static final long AUTOMATIC = -1;
+
+    private static final Pattern APPLICATION_ID = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
+
+    public AppConfig {
+        if (!APPLICATION_ID.matcher(applicationId).matches() || applicationId.startsWith(".")) {
+            throw new IllegalArgumentException("application.id=" + applicationId
+                    + ": expected letters, digits, '.', '_' and '-', at most 200, not beginning with '.'");
+        }
+        atLeast("commit.interval.ms", 0, commitIntervalMs);
+        atLeast("commit.idle.interval.ms", AUTOMATIC, idleCommitIntervalMs);
+        atLeast("statestore.cache.max.bytes", 0, maxCacheBytes);
+        atLeast("commit.max.bytes", 1, maxCommitBytes);
+        atLeast("state.memory", 1 << 20, stateMemoryBytes);
+        atLeast("state.flush.interval.ms", 1, stateFlushIntervalMs);
+        atLeast("repartition.purge.interval.ms", 1, purgeIntervalMs);
+        atLeast("num.standby.replicas", 0, standbyReplicas);
+        atLeast("num.stream.threads", 1, threads);
+        given = Map.copyOf(given);
+    }
+
+    /** As {@link #parse(Properties)}. */
+    public AppConfig(Map<?, ?> settings) {
+        this(StreamsSettings.of(settings).config());
+    }
+
+    private AppConfig(AppConfig of) {
+        this(
+                of.applicationId,
+                of.stateDir,
+                of.store,
+                of.guarantee,
+                of.commitIntervalMs,
+                of.idleCommitIntervalMs,
+                of.maxCacheBytes,
+                of.maxCommitBytes,
+                of.stateMemoryBytes,
+                of.stateFlushIntervalMs,
+                of.offsetReset,
+                of.exchange,
+                of.purgeIntervalMs,
+                of.handlers,
+                of.standbyReplicas,
+                of.threads,
+                of.defaultKeySerde,
+                of.defaultValueSerde,
+                of.defaultTimestampExtractor,
+                of.given);
+    }
+
+    private static void atLeast(String key, long least, long found) {
+        if (found < least) {
+            throw new IllegalArgumentException(key + "=" + found + ": expected at least " + least);
+        }
+    }
+
+    /** The defaults; stores lie in a directory of the temporary one until {@link #withStateDir} says where. */
+    public static AppConfig of(String applicationId) {
+        return new AppConfig(
+                applicationId,
+                Path.of(System.getProperty("java.io.tmpdir"), "splashdam-streams"),
+                StoreKind.ROCKSDB,
+                ProcessingGuarantee.EXACTLY_ONCE,
+                100,
+                AUTOMATIC,
+                16L << 20,
+                4L << 20,
+                RocksMemory.DEFAULT_BYTES,
+                30_000,
+                OffsetReset.EARLIEST,
+                null,
+                30_000,
+                ExceptionHandlers.failing(),
+                0,
+                1,
+                null,
+                null,
+                null,
+                Map.of());
+    }
+
+    /** By property names, as a file or {@code --set} has them; an unknown one is refused with the nearest known one. */
+    public static AppConfig parse(Map<String, String> settings) {
+        return new StreamsSettings(settings).config();
+    }
+
+    /** As {@link #parse(Map)}; values may also be numbers, classes, and for the default serdes the serdes themselves. */
+    public static AppConfig parse(Properties settings) {
+        return StreamsSettings.of(settings).config();
+    }
+
+    /** A setting of consumers, for Kafka's clients: {@code properties.put(AppConfig.consumerPrefix("max.poll.records"), 100)}. */
+    public static String consumerPrefix(String consumerProp) {
+        return CONSUMER_PREFIX + consumerProp;
+    }
+
+    /** A setting of the consumers that read what is processed. */
+    public static String mainConsumerPrefix(String consumerProp) {
+        return MAIN_CONSUMER_PREFIX + consumerProp;
+    }
+
+    /** A setting of the consumers that restore stores. */
+    public static String restoreConsumerPrefix(String consumerProp) {
+        return RESTORE_CONSUMER_PREFIX + consumerProp;
+    }
+
+    /** A setting of the consumer that fills global stores. */
+    public static String globalConsumerPrefix(String consumerProp) {
+        return GLOBAL_CONSUMER_PREFIX + consumerProp;
+    }
+
+    /** A tag of this instance; tags have no meaning here. */
+    public static String clientTagPrefix(String clientTagKey) {
+        return CLIENT_TAG_PREFIX + clientTagKey;
+    }
+
+    /** A setting of producers. */
+    public static String producerPrefix(String producerProp) {
+        return PRODUCER_PREFIX + producerProp;
+    }
+
+    /** A setting of the client that makes topics. */
+    public static String adminClientPrefix(String adminClientProp) {
+        return ADMIN_CLIENT_PREFIX + adminClientProp;
+    }
+
+    /** A setting of the topics that the application makes: {@code properties.put(AppConfig.topicPrefix("segment.bytes"), 1 << 24)}. */
+    public static String topicPrefix(String topicProp) {
+        return TOPIC_PREFIX + topicProp;
+    }
+
+    /** {@code application.server}: where other instances send those who ask for what is here, {@code host:port}; empty: nowhere. */
+    public String applicationServer() {
+        return Objects.toString(given.get(APPLICATION_SERVER_CONFIG), "");
+    }
+
+    /** Settings of changelogs and repartition topics, by Kafka's names of topic settings. */
+    public Map<String, String> topicSettings() {
+        Map<String, String> settings = new HashMap<>();
+        given.forEach((key, value) -> {
+            if (key.startsWith(TOPIC_PREFIX)) {
+                settings.put(key.substring(TOPIC_PREFIX.length()), value.toString());
+            }
+        });
+        return settings;
+    }
+
+    public AppConfig withStateDir(Path directory) {
+        return with(draft -> draft.stateDir = directory);
+    }
+
+    public AppConfig withStore(StoreKind kind) {
+        return with(draft -> draft.store = kind);
+    }
+
+    /** {@code processing.guarantee}: exactly once unless the application can bear to see records twice after a failure. */
+    public AppConfig withGuarantee(ProcessingGuarantee chosen) {
+        return with(draft -> draft.guarantee = chosen);
+    }
+
+    /** {@code commit.interval.ms}, and that long when all input has been read, too. */
+    public AppConfig withCommitIntervalMs(long intervalMs) {
+        return with(draft -> {
+            draft.commitIntervalMs = intervalMs;
+            draft.idleCommitIntervalMs = intervalMs;
+        });
+    }
+
+    /** {@code commit.idle.interval.ms}: 0 commits as soon as all input has been read and the commit before is durable. */
+    public AppConfig withIdleCommitIntervalMs(long intervalMs) {
+        return with(draft -> draft.idleCommitIntervalMs = intervalMs);
+    }
+
+    public AppConfig withMaxCacheBytes(long bytes) {
+        return with(draft -> draft.maxCacheBytes = bytes);
+    }
+
+    public AppConfig withMaxCommitBytes(long bytes) {
+        return with(draft -> draft.maxCommitBytes = bytes);
+    }
+
+    public AppConfig withStateMemoryBytes(long bytes) {
+        return with(draft -> draft.stateMemoryBytes = bytes);
+    }
+
+    public AppConfig withStateFlushIntervalMs(long intervalMs) {
+        return with(draft -> draft.stateFlushIntervalMs = intervalMs);
+    }
+
+    public AppConfig withOffsetReset(OffsetReset reset) {
+        return with(draft -> draft.offsetReset = reset);
+    }
+
+    /** {@code exchange}: fixed for an application; see {@link Exchange}. */
+    public AppConfig withExchange(Exchange chosen) {
+        return with(draft -> draft.exchange = chosen);
+    }
+
+    public AppConfig withPurgeIntervalMs(long intervalMs) {
+        return with(draft -> draft.purgeIntervalMs = intervalMs);
+    }
+
+    /** {@code num.standby.replicas}: who takes over after a kill has only the last records to replay. */
+    public AppConfig withStandbyReplicas(int count) {
+        return with(draft -> draft.standbyReplicas = count);
+    }
+
+    public AppConfig withThreads(int count) {
+        return with(draft -> draft.threads = count);
+    }
+
+    /**
+     * What becomes of records that cannot be read, worked on or written:
+     * {@code config.withHandlers(config.handlers().withProcessing(new LogAndContinueProcessingExceptionHandler()).withDeadLetterTopic("dead"))}.
+     */
+    public AppConfig withHandlers(ExceptionHandlers chosen) {
+        return with(draft -> draft.handlers = chosen);
+    }
+
+    /** {@code default.key.serde} and {@code default.value.serde}: for where the topology names none. */
+    public AppConfig withDefaultSerdes(Serde<?> key, Serde<?> value) {
+        return with(draft -> {
+            draft.defaultKeySerde = key;
+            draft.defaultValueSerde = value;
+        });
+    }
+
+    /** {@code default.timestamp.extractor}: for topics that are read without one. */
+    public AppConfig withDefaultTimestampExtractor(TimestampExtractor extractor) {
+        return with(draft -> draft.defaultTimestampExtractor = extractor);
+    }
+
+    private AppConfig with(Consumer<Draft> change) {
+        Draft draft = new Draft(this);
+        change.accept(draft);
+        return draft.config();
+    }
+
+    /** The same settings, to be changed. A new setting is named here, in the record's head and in {@link #of}. */
+    private static final class Draft {
+        private final String applicationId;
+        private Path stateDir;
+        private StoreKind store;
+        private ProcessingGuarantee guarantee;
+        private long commitIntervalMs;
+        private long idleCommitIntervalMs;
+        private long maxCacheBytes;
+        private long maxCommitBytes;
+        private long stateMemoryBytes;
+        private long stateFlushIntervalMs;
+        private OffsetReset offsetReset;
+        private @Nullable Exchange exchange;
+        private long purgeIntervalMs;
+        private ExceptionHandlers handlers;
+        private int standbyReplicas;
+        private int threads;
+        private @Nullable Serde<?> defaultKeySerde;
+        private @Nullable Serde<?> defaultValueSerde;
+        private @Nullable TimestampExtractor defaultTimestampExtractor;
+        private final Map<String, Object> given;
+
+        Draft(AppConfig from) {
+            applicationId = from.applicationId;
+            stateDir = from.stateDir;
+            store = from.store;
+            guarantee = from.guarantee;
+            commitIntervalMs = from.commitIntervalMs;
+            idleCommitIntervalMs = from.idleCommitIntervalMs;
+            maxCacheBytes = from.maxCacheBytes;
+            maxCommitBytes = from.maxCommitBytes;
+            stateMemoryBytes = from.stateMemoryBytes;
+            stateFlushIntervalMs = from.stateFlushIntervalMs;
+            offsetReset = from.offsetReset;
+            exchange = from.exchange;
+            purgeIntervalMs = from.purgeIntervalMs;
+            handlers = from.handlers;
+            standbyReplicas = from.standbyReplicas;
+            threads = from.threads;
+            defaultKeySerde = from.defaultKeySerde;
+            defaultValueSerde = from.defaultValueSerde;
+            defaultTimestampExtractor = from.defaultTimestampExtractor;
+            given = from.given;
+        }
+
+        AppConfig config() {
+            return new AppConfig(
+                    applicationId,
+                    stateDir,
+                    store,
+                    guarantee,
+                    commitIntervalMs,
+                    idleCommitIntervalMs,
+                    maxCacheBytes,
+                    maxCommitBytes,
+                    stateMemoryBytes,
+                    stateFlushIntervalMs,
+                    offsetReset,
+                    exchange,
+                    purgeIntervalMs,
+                    handlers,
+                    standbyReplicas,
+                    threads,
+                    defaultKeySerde,
+                    defaultValueSerde,
+                    defaultTimestampExtractor,
+                    given);
+        }
+    }
+
+    /** Chosen, where that is left to the log. */
+    public long idleCommitIntervalMs(LogClient logClient) {
+        return idleCommitIntervalMs == AUTOMATIC
+                ? logClient.idleCommitIntervalMs(guarantee, commitIntervalMs)
+                : idleCommitIntervalMs;
+    }
+
+    public DefaultSerdes serdes() {
+        return new DefaultSerdes(defaultKeySerde, defaultValueSerde, given);
+    }
+}

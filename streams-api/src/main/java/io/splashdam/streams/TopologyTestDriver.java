@@ -1,0 +1,463 @@
+package io.splashdam.streams;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.app.FoundSources;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.runtime.Engine;
+import io.splashdam.engine.runtime.EngineConfig;
+import io.splashdam.engine.runtime.GlobalStores;
+import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.engine.runtime.StoreOpener;
+import io.splashdam.engine.runtime.TaskPlan;
+import io.splashdam.engine.stores.SharedStore;
+import io.splashdam.engine.stores.StoreViews;
+import io.splashdam.engine.task.DefaultSerdes;
+import io.splashdam.engine.task.TaskBuilder;
+import io.splashdam.engine.testing.MemoryLog;
+import io.splashdam.engine.testing.StoredRecord;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.StateBackend;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.serde.Deserializer;
+import io.splashdam.state.serde.Serde;
+import io.splashdam.state.serde.Serdes;
+import io.splashdam.state.serde.Serializer;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.processor.TimestampExtractor;
+import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.SessionStore;
+import io.splashdam.streams.state.TimestampedKeyValueStore;
+import io.splashdam.streams.state.TimestampedWindowStore;
+import io.splashdam.streams.state.VersionedKeyValueStore;
+import io.splashdam.streams.state.WindowStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a topology without broker and threads, record by record.
+ *
+ * <pre>{@code
+ * try (TopologyTestDriver driver = new TopologyTestDriver(topology)) {
+ *     TestInputTopic<String, String> lines = driver.createInputTopic("lines", Serdes.String(), Serdes.String());
+ *     TestOutputTopic<String, Long> counts = driver.createOutputTopic("counts", Serdes.String(), Serdes.Long());
+ *     lines.pipeInput("a b a");
+ *     assertThat(counts.readKeyValuesToMap()).isEqualTo(Map.of("a", 2L, "b", 1L));
+ * }
+ * }</pre>
+ *
+ * After each record what it caused is committed. Topics have one partition and need not be created. Owned by the test's thread.
+ */
+public final class TopologyTestDriver implements AutoCloseable {
+    /** Every update of a table leaves it. */
+    public static final long NO_CACHE = 0;
+
+    private static final BitSet NONE = new BitSet();
+    private static final long CACHE_BYTES = 1 << 20;
+
+    private static final String APPLICATION = "test";
+
+    private final EngineConfig config;
+    private final @Nullable TimestampExtractor defaultExtractor;
+    private final MemoryLog log = new MemoryLog(1);
+    private final GlobalStores globals;
+    private ProcessorTopology topology;
+    private boolean isBegun; // at once, unless patterns wait for topics
+    private final List<Engine> engines = new ArrayList<>();
+    private final Map<String, Engine> readers = new HashMap<>();
+    private final Map<String, Integer> read = new HashMap<>();
+    private final Map<String, BitSet> pipedIn = new HashMap<>(); // by topic: offsets that the test put there itself
+    private final SourceBatch batch = new SourceBatch();
+    private final DefaultSerdes serdes;
+    private final StoreOpener stores = new InMemory();
+    private long nowMs;
+
+    public TopologyTestDriver(ProcessorTopology topology) {
+        this(topology, (Serde<?>) null, null, 0L);
+    }
+
+    /** With the settings that the application has ({@code AppConfig}), of which it needs none; the wall clock begins now. */
+    public TopologyTestDriver(ProcessorTopology topology, Properties settings) {
+        this(topology, settings, InstantSource.system().instant());
+    }
+
+    public TopologyTestDriver(ProcessorTopology topology, Instant initialWallClockTime) {
+        this(topology, new Properties(), initialWallClockTime);
+    }
+
+    /** With the settings that the application has ({@code AppConfig}), of which it needs none. */
+    public TopologyTestDriver(ProcessorTopology topology, Properties settings, Instant initialWallClockTime) {
+        this(topology, parsed(settings), initialWallClockTime.toEpochMilli());
+    }
+
+    private static AppConfig parsed(Properties settings) {
+        Properties all = new Properties(settings);
+        all.putAll(settings);
+        if (all.getProperty(AppConfig.APPLICATION_ID_CONFIG) == null) {
+            all.put(AppConfig.APPLICATION_ID_CONFIG, APPLICATION);
+        }
+        return AppConfig.parse(all);
+    }
+
+    private TopologyTestDriver(ProcessorTopology topology, AppConfig settings, long initialMs) {
+        this(
+                topology,
+                new EngineConfig(
+                                settings.applicationId(),
+                                new DefaultSerdes(
+                                        settings.defaultKeySerde(), settings.defaultValueSerde(), settings.given()),
+                                OffsetReset.EARLIEST,
+                                settings.maxCacheBytes(),
+                                Long.MAX_VALUE)
+                        .withHandlers(settings.handlers()),
+                settings.defaultTimestampExtractor(),
+                initialMs);
+    }
+
+    /** @param initialMs wall clock, in milliseconds since 1970 */
+    public TopologyTestDriver(
+            ProcessorTopology topology,
+            @Nullable Serde<?> defaultKeySerde,
+            @Nullable Serde<?> defaultValueSerde,
+            long initialMs) {
+        this(topology, defaultKeySerde, defaultValueSerde, initialMs, CACHE_BYTES);
+    }
+
+    /** @param cacheBytes as {@code statestore.cache.max.bytes}: {@link #NO_CACHE}, or any other for the last update per key */
+    public TopologyTestDriver(
+            ProcessorTopology topology,
+            @Nullable Serde<?> defaultKeySerde,
+            @Nullable Serde<?> defaultValueSerde,
+            long initialMs,
+            long cacheBytes) {
+        this(topology, defaultKeySerde, defaultValueSerde, initialMs, cacheBytes, ExceptionHandlers.failing());
+    }
+
+    /** @param handlers what becomes of records that cannot be read, worked on or written */
+    public TopologyTestDriver(
+            ProcessorTopology topology,
+            @Nullable Serde<?> defaultKeySerde,
+            @Nullable Serde<?> defaultValueSerde,
+            long initialMs,
+            long cacheBytes,
+            ExceptionHandlers handlers) {
+        this(
+                topology,
+                new EngineConfig(
+                                APPLICATION,
+                                new DefaultSerdes(defaultKeySerde, defaultValueSerde),
+                                OffsetReset.EARLIEST,
+                                cacheBytes,
+                                Long.MAX_VALUE)
+                        .withHandlers(handlers),
+                null,
+                initialMs);
+    }
+
+    private TopologyTestDriver(
+            ProcessorTopology topology, EngineConfig config, @Nullable TimestampExtractor defaultExtractor, long initialMs) {
+        this.topology = topology.snapshot();
+        this.config = config;
+        this.defaultExtractor = defaultExtractor;
+        this.serdes = config.serdes();
+        this.nowMs = initialMs;
+        TaskBuilder.check(topology, serdes);
+        this.globals = new GlobalStores(config.applicationId(), topology, serdes, log, stores);
+        globals.open(nowMs);
+        if (FoundSources.patterns(topology).isEmpty()) {
+            begin();
+        }
+    }
+
+    private void begin() {
+        if (isBegun) {
+            return;
+        }
+        isBegun = true;
+        topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
+        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
+        for (List<SubTopology> group : taskPlan.groups()) {
+            Engine engine = new Engine(topology, taskPlan, config, log, stores);
+            engines.add(engine);
+            engine.punctuate(nowMs);
+            engine.start(group).keySet().forEach(partition -> readers.put(partition.topic(), engine));
+        }
+    }
+
+    /** Topics of a pattern are those that are created before the first record. */
+    public <K, V> TestInputTopic<K, V> createInputTopic(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
+        if (!isBegun) {
+            log.partitionCount(topic); // there it is
+        } else if (!readers.containsKey(topic) && !globals.reads(topic)) {
+            throw new IllegalArgumentException("The topology does not read " + topic + ", but " + readers.keySet());
+        }
+        return new TestInputTopic<>(this, topic, keySerde, valueSerde);
+    }
+
+    /** The same, as tests for Kafka Streams have it. */
+    public <K, V> TestInputTopic<K, V> createInputTopic(
+            String topic, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
+        return createInputTopic(topic, Serdes.writing(keySerializer), Serdes.writing(valueSerializer));
+    }
+
+    /** The same with a time of its own, which moves on by {@code autoAdvance} with each record that brings none. */
+    public <K, V> TestInputTopic<K, V> createInputTopic(
+            String topic,
+            Serializer<K> keySerializer,
+            Serializer<V> valueSerializer,
+            Instant startTimestamp,
+            Duration autoAdvance) {
+        createInputTopic(topic, keySerializer, valueSerializer); // checked
+        return new TestInputTopic<>(
+                this,
+                topic,
+                Serdes.writing(keySerializer),
+                Serdes.writing(valueSerializer),
+                startTimestamp,
+                autoAdvance);
+    }
+
+    public <K, V> TestOutputTopic<K, V> createOutputTopic(
+            String topic, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
+        return createOutputTopic(topic, Serdes.reading(keyDeserializer), Serdes.reading(valueDeserializer));
+    }
+
+    public <K, V> TestOutputTopic<K, V> createOutputTopic(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
+        return new TestOutputTopic<>(this, topic, keySerde, valueSerde);
+    }
+
+    /** Records that the topology has left out; as Kafka Streams' {@code dropped-records-total}, over all tasks. */
+    public long droppedRecords() {
+        return engines.stream()
+                .flatMap(engine -> engine.droppedCounts().values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /** Topics that something was written to by the topology, changelogs included. */
+    public Set<String> producedTopicNames() {
+        return log.producedTopics();
+    }
+
+    /** The driver's wall clock, which stands still until it is moved. */
+    public long nowMs() {
+        return nowMs;
+    }
+
+    public void advanceWallClockTime(Duration by) {
+        begin();
+        nowMs += by.toMillis();
+        for (Engine engine : engines) {
+            engine.punctuate(nowMs);
+            engine.commit();
+        }
+        rereadOwnTopics("");
+    }
+
+    /**
+     * A store of the topology, with what is in it now: processors' own, tables, windows, sessions, versions. What a test puts there is
+     * found by the next record. Values that lie with their time come without.
+     *
+     * @throws IllegalArgumentException when there is no such store
+     */
+    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
+    public <S extends StateStore> S getStateStore(String name) {
+        return (S) view(name, StoreViews::plain);
+    }
+
+    public Map<String, StateStore> getAllStateStores() {
+        Map<String, StateStore> all = new TreeMap<>();
+        topology.storeNames().forEach(name -> all.put(name, getStateStore(name)));
+        return all;
+    }
+
+    public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
+        return getStateStore(name);
+    }
+
+    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
+    public <K, V> TimestampedKeyValueStore<K, V> getTimestampedKeyValueStore(String name) {
+        return (TimestampedKeyValueStore<K, V>) view(name, StoreViews::of);
+    }
+
+    public <K, V> VersionedKeyValueStore<K, V> getVersionedKeyValueStore(String name) {
+        return getStateStore(name);
+    }
+
+    public <K, V> WindowStore<K, V> getWindowStore(String name) {
+        return getStateStore(name);
+    }
+
+    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
+    public <K, V> TimestampedWindowStore<K, V> getTimestampedWindowStore(String name) {
+        return (TimestampedWindowStore<K, V>) view(name, StoreViews::of);
+    }
+
+    public <K, V> SessionStore<K, V> getSessionStore(String name) {
+        return getStateStore(name);
+    }
+
+    /** One of the ways to see a store in {@link StoreViews}. */
+    private interface View {
+        StateStore of(
+                io.splashdam.state.KeyValueStore store,
+                Serde<?> keySerde,
+                Serde<?> valueSerde,
+                long windowSizeMs,
+                Runnable dropped);
+    }
+
+    private StateStore view(String name, View view) {
+        begin();
+        StoreSerdes chosen = topology.storeSerdes(name);
+        return view.of(
+                store(name),
+                serdes.key(name, chosen.key()),
+                serdes.value(name, chosen.value()),
+                chosen.windowSizeMs(),
+                () -> {});
+    }
+
+    /** There are one partition and one thread. */
+    private io.splashdam.state.KeyValueStore store(String name) {
+        SharedStore shared = globals.store(name);
+        return shared != null
+                ? shared.read(store -> store)
+                : engines.stream()
+                        .flatMap(engine -> engine.store(name).stream())
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("No task uses store " + name));
+    }
+
+    void pipe(String topic, StoredRecord record) {
+        begin();
+        TopicPartition partition = new TopicPartition(topic, 0);
+        long offset = log.records(partition).size();
+        log.records(partition).add(record);
+        pipedIn.computeIfAbsent(topic, any -> new BitSet()).set((int) offset);
+        fill(batch, partition, offset, record);
+        if (globals.reads(topic)) {
+            globals.process(batch, nowMs);
+            return;
+        }
+        Engine engine = readers.get(topic);
+        if (engine == null) {
+            throw new IllegalArgumentException("The topology does not read " + topic);
+        }
+        engine.process(batch);
+        engine.processWaiting();
+        engine.commit();
+        rereadOwnTopics(topic);
+    }
+
+    /** What the topology wrote into topics that it reads itself. */
+    private void rereadOwnTopics(String written) {
+        refillGlobals();
+        for (Map.Entry<String, Engine> reader : readers.entrySet()) {
+            TopicPartition partition = new TopicPartition(reader.getKey(), 0);
+            long next = log.committedOffsets(config.applicationId()).getOrDefault(partition, 0L);
+            while (!reader.getKey().equals(written)
+                    && next < log.records(partition).size()) {
+                fill(batch, partition, next, log.records(partition).get((int) next));
+                reader.getValue().process(batch);
+                reader.getValue().processWaiting();
+                reader.getValue().commit();
+                next++;
+            }
+        }
+    }
+
+    private void refillGlobals() {
+        for (SubTopology part : topology.globals()) {
+            TopicPartition partition =
+                    new TopicPartition(part.sources().get(0).topics().get(0), 0);
+            for (StoredRecord record : log.recordsFrom(partition, globals.position(partition))) {
+                fill(batch, partition, globals.position(partition), record);
+                globals.process(batch, nowMs);
+            }
+        }
+    }
+
+    public static void fill(SourceBatch batch, TopicPartition partition, long offset, StoredRecord record) {
+        add(batch.begin(partition, offset), record, 0);
+        batch.end(offset + 1, 0);
+    }
+
+    /** @param origin distance to the batch's first offset */
+    public static void add(RecordBatch records, StoredRecord record, int origin) {
+        byte[] key = record.key();
+        byte[] value = record.value();
+        if (key == null) {
+            records.keys().addNull();
+        } else {
+            records.keys().addBytes(key, 0, key.length);
+        }
+        if (value == null) {
+            records.values().addNull();
+        } else {
+            records.values().addBytes(value, 0, value.length);
+        }
+        records.endRow(record.timestampMs(), origin);
+        records.setLastHeaders(record.headers());
+    }
+
+    @Nullable
+    StoredRecord peek(String topic) {
+        List<StoredRecord> records = log.records(new TopicPartition(topic, 0));
+        int next = pipedIn.getOrDefault(topic, NONE).nextClearBit(read.getOrDefault(topic, 0));
+        read.put(topic, next);
+        return next < records.size() ? records.get(next) : null;
+    }
+
+    @Nullable
+    StoredRecord take(String topic) {
+        StoredRecord record = peek(topic);
+        if (record != null) {
+            read.merge(topic, 1, Integer::sum);
+        }
+        return record;
+    }
+
+    long unread(String topic) {
+        int from = read.getOrDefault(topic, 0);
+        int end = log.records(new TopicPartition(topic, 0)).size();
+        return end
+                - from
+                - pipedIn.getOrDefault(topic, NONE)
+                        .get(from, Math.max(from, end))
+                        .cardinality();
+    }
+
+    @Override
+    public void close() {
+        engines.forEach(Engine::close);
+        globals.close();
+    }
+
+    private final class InMemory implements StoreOpener {
+        @Override
+        public StateBackend open(TaskId task, List<StoreSpec> specs) {
+            return new MemoryBackend(specs.size());
+        }
+
+        @Override
+        public @Nullable SharedStore shared(String store) {
+            return globals.store(store);
+        }
+    }
+}

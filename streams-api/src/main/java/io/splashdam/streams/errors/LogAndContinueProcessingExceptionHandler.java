@@ -1,0 +1,24 @@
+package io.splashdam.streams.errors;
+
+import io.splashdam.streams.processor.api.Record;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Leaves out what an operator threw at: counted, logged, and sent to the dead-letter topic if there is one. */
+public final class LogAndContinueProcessingExceptionHandler implements ProcessingExceptionHandler {
+    private final FailureLog log =
+            new FailureLog(LoggerFactory.getLogger(LogAndContinueProcessingExceptionHandler.class));
+    private volatile @Nullable String deadLetterTopic;
+
+    @Override
+    public void configure(Map<String, ?> configs) {
+        deadLetterTopic = DeadLetter.topic(configs);
+    }
+
+    @Override
+    public Response handleError(ErrorHandlerContext context, @Nullable Record<?, ?> record, Exception exception) {
+        log.skipped("an operator threw at", context, exception);
+        return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
+    }
+}

@@ -1,0 +1,34 @@
+package io.splashdam.streams.errors;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Leaves out what cannot be written: counted, logged, and the record that led to it sent to the dead-letter topic if there is one. */
+public final class LogAndContinueProductionExceptionHandler implements ProductionExceptionHandler {
+    private final FailureLog log =
+            new FailureLog(LoggerFactory.getLogger(LogAndContinueProductionExceptionHandler.class));
+    private volatile @Nullable String deadLetterTopic;
+
+    @Override
+    public void configure(Map<String, ?> configs) {
+        deadLetterTopic = DeadLetter.topic(configs);
+    }
+
+    @Override
+    public Response handleError(
+            ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record, Exception exception) {
+        log.skipped("cannot be written", context, exception);
+        return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
+    }
+
+    @Override
+    public Response handleSerializationError(
+            ErrorHandlerContext context,
+            ProducerRecord<?, ?> record,
+            Exception exception,
+            SerializationExceptionOrigin origin) {
+        log.skipped("has a " + origin + " that cannot be written", context, exception);
+        return Response.resume(DeadLetter.of(deadLetterTopic, context, exception));
+    }
+}

@@ -1,0 +1,111 @@
+package io.splashdam.streams.kstream;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Defines windows that determine which records of two streams are joined. A record with timestamp t is joined with
+ * records of the other stream from {@code t - before} to {@code t + after}, both inclusive.
+ *
+ * <pre>{@code
+ * JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMinutes(5), Duration.ofSeconds(10)).before(Duration.ZERO)
+ * }</pre>
+ */
+public final class JoinWindows extends Windows<Window> {
+    private final long beforeMs;
+    private final long afterMs;
+    private final long graceMs;
+
+    private JoinWindows(long beforeMs, long afterMs, long graceMs) {
+        this.beforeMs = beforeMs;
+        this.afterMs = afterMs;
+        this.graceMs = graceMs;
+        if (beforeMs + afterMs < 0) {
+            throw new IllegalArgumentException("Window interval (ie, beforeMs+afterMs) must not be negative.");
+        }
+        if (graceMs < 0) {
+            throw new IllegalArgumentException("Grace period must not be negative.");
+        }
+    }
+
+    /** Joins records whose timestamps differ by at most {@code timeDifference}. Late records are not joined. */
+    public static JoinWindows ofTimeDifferenceWithNoGrace(Duration timeDifference) {
+        return ofTimeDifferenceAndGrace(timeDifference, Duration.ZERO);
+    }
+
+    /**
+     * Joins records whose timestamps differ by at most {@code timeDifference}. Late records are accepted until stream
+     * time has passed the end of their window by {@code afterWindowEnd}.
+     */
+    public static JoinWindows ofTimeDifferenceAndGrace(Duration timeDifference, Duration afterWindowEnd) {
+        long differenceMs = ms(timeDifference, "timeDifference");
+        return new JoinWindows(differenceMs, differenceMs, ms(afterWindowEnd, "afterWindowEnd"));
+    }
+
+    /**
+     * Returns windows in which records of the other stream may be earlier by at most {@code timeDifference}. With a
+     * negative value they must be later.
+     */
+    public JoinWindows before(Duration timeDifference) {
+        return new JoinWindows(ms(timeDifference, "timeDifference"), afterMs, graceMs);
+    }
+
+    /**
+     * Returns windows in which records of the other stream may be later by at most {@code timeDifference}. With a
+     * negative value they must be earlier.
+     */
+    public JoinWindows after(Duration timeDifference) {
+        return new JoinWindows(beforeMs, ms(timeDifference, "timeDifference"), graceMs);
+    }
+
+    /** Returns how much earlier a record of the other stream may be, in milliseconds. */
+    public long beforeMs() {
+        return beforeMs;
+    }
+
+    /** Returns how much later a record of the other stream may be, in milliseconds. */
+    public long afterMs() {
+        return afterMs;
+    }
+
+    /**
+     * Not supported: the window depends on the timestamps of both records.
+     *
+     * @throws UnsupportedOperationException always
+     */
+    @Override
+    public Map<Long, Window> windowsFor(long timestampMs) {
+        throw new UnsupportedOperationException("JoinWindows can only be used with join(). Use TimeWindows,"
+                + " SlidingWindows, SessionWindows or UnlimitedWindows with windowedBy()");
+    }
+
+    @Override
+    public long size() {
+        return beforeMs + afterMs;
+    }
+
+    @Override
+    public long gracePeriodMs() {
+        return graceMs;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof JoinWindows windows
+                && windows.beforeMs == beforeMs
+                && windows.afterMs == afterMs
+                && windows.graceMs == graceMs;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(beforeMs, afterMs, graceMs);
+    }
+
+    @Override
+    public String toString() {
+        return "JoinWindows{beforeMs=" + beforeMs + ", afterMs=" + afterMs + ", graceMs=" + graceMs + "}";
+    }
+}

@@ -1,0 +1,102 @@
+package io.splashdam.streams.kstream;
+
+import io.splashdam.streams.kstream.internals.TimeWindow;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Defines windows of a fixed size. They are tumbling windows by default, and hopping windows if they advance by less
+ * than their size.
+ *
+ * <pre>{@code
+ * TimeWindows.ofSizeAndGrace(Duration.ofMinutes(5), Duration.ofSeconds(10)).advanceBy(Duration.ofMinutes(1))
+ * }</pre>
+ */
+public final class TimeWindows extends Windows<TimeWindow> {
+    private final long sizeMs;
+    private final long advanceMs;
+    private final long graceMs;
+
+    private TimeWindows(long sizeMs, long advanceMs, long graceMs) {
+        this.sizeMs = sizeMs;
+        this.advanceMs = advanceMs;
+        this.graceMs = graceMs;
+        if (sizeMs <= 0) {
+            throw new IllegalArgumentException("Window size (sizeMs) must be larger than zero.");
+        }
+        if (advanceMs <= 0 || advanceMs > sizeMs) {
+            throw new IllegalArgumentException(("Window advancement interval should be more than zero and less than"
+                            + " window duration which is %d ms, but given advancement interval is: %d ms")
+                    .formatted(sizeMs, advanceMs));
+        }
+        if (graceMs < 0) {
+            throw new IllegalArgumentException("Grace period must not be negative.");
+        }
+    }
+
+    /** Creates tumbling windows that close when stream time reaches their end. */
+    public static TimeWindows ofSizeWithNoGrace(Duration size) {
+        return ofSizeAndGrace(size, Duration.ZERO);
+    }
+
+    /** Creates tumbling windows that close when stream time has passed their end by {@code afterWindowEnd}. */
+    public static TimeWindows ofSizeAndGrace(Duration size, Duration afterWindowEnd) {
+        long sizeMs = ms(size, "size");
+        return new TimeWindows(sizeMs, sizeMs, ms(afterWindowEnd, "afterWindowEnd"));
+    }
+
+    /** Returns windows of the same size, of which a new one begins every {@code advance}. */
+    public TimeWindows advanceBy(Duration advance) {
+        return new TimeWindows(sizeMs, ms(advance, "advance"), graceMs);
+    }
+
+    @Override
+    public Map<Long, TimeWindow> windowsFor(long timestampMs) {
+        Map<Long, TimeWindow> windows = new LinkedHashMap<>();
+        for (long startMs = firstStartMs(timestampMs); startMs <= timestampMs; startMs += advanceMs) {
+            windows.put(startMs, TimeWindow.ofSize(startMs, sizeMs));
+        }
+        return windows;
+    }
+
+    /** Returns the start of the earliest window that contains a timestamp, in milliseconds since 1970. */
+    public long firstStartMs(long timestampMs) {
+        return Math.max(0, timestampMs - sizeMs + advanceMs) / advanceMs * advanceMs;
+    }
+
+    /** Returns the time between the starts of two successive windows, in milliseconds. */
+    public long advanceMs() {
+        return advanceMs;
+    }
+
+    @Override
+    public long size() {
+        return sizeMs;
+    }
+
+    @Override
+    public long gracePeriodMs() {
+        return graceMs;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TimeWindows windows
+                && windows.sizeMs == sizeMs
+                && windows.advanceMs == advanceMs
+                && windows.graceMs == graceMs;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(sizeMs, advanceMs, graceMs);
+    }
+
+    @Override
+    public String toString() {
+        return "TimeWindows{, sizeMs=" + sizeMs + ", advanceMs=" + advanceMs + ", graceMs=" + graceMs + "}";
+    }
+}

@@ -1,0 +1,33 @@
+package io.splashdam.streams.kstream;
+
+import java.time.Duration;
+import java.util.Map;
+
+/** Defines the windows of an aggregation or a join. Immutable. */
+public abstract class Windows<W extends Window> {
+    static final long NO_GRACE_MS = 0L;
+
+    Windows() {}
+
+    /** Returns the windows that contain a timestamp, by start time, in ascending order. */
+    public abstract Map<Long, W> windowsFor(long timestampMs);
+
+    /** Returns the size of a window in milliseconds. */
+    public abstract long size();
+
+    /**
+     * Returns the grace period: how long a window still accepts records after its end, in milliseconds of stream time.
+     */
+    public abstract long gracePeriodMs();
+
+    static long ms(Duration duration, String name) {
+        try {
+            return duration.toMillis();
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException(
+                    "Invalid value for parameter \"" + name + "\" (value was: " + duration
+                            + "): it does not fit into a count of milliseconds",
+                    e);
+        }
+    }
+}

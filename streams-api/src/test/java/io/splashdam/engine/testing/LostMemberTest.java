@@ -1,0 +1,108 @@
+package io.splashdam.engine.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.CommitFailure;
+import io.splashdam.engine.runtime.Engine;
+import io.splashdam.engine.runtime.EngineConfig;
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.GroupLayout;
+import io.splashdam.engine.runtime.GroupMember;
+import io.splashdam.engine.runtime.GroupMemberTasks;
+import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.engine.runtime.StateUpdater;
+import io.splashdam.engine.runtime.StoreOpener;
+import io.splashdam.engine.runtime.TaskPlan;
+import io.splashdam.engine.task.DefaultSerdes;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The group goes on without a member, which is back within the same poll. */
+class LostMemberTest {
+    private static final String APP = "app";
+
+    private final MemoryLog log = new MemoryLog(1);
+
+    /** As the group sees it, it may commit. */
+    private final class BackAgain implements GroupMember {
+        @Override
+        public void join(Collection<String> topics, Listener listener) {}
+
+        @Override
+        public OutputTransaction transaction() {
+            return log.transaction(APP, "0", ProcessingGuarantee.EXACTLY_ONCE);
+        }
+
+        @Override
+        public boolean canCommit() {
+            return true;
+        }
+
+        @Override
+        public void pause(boolean isOn) {}
+
+        @Override
+        public void leave() {}
+
+        @Override
+        public void assign(TopicPartition partition, long offset) {}
+
+        @Override
+        public @Nullable SourceBatch poll(long timeoutMs) {
+            return null;
+        }
+
+        @Override
+        public void pause(Set<TopicPartition> partitions) {}
+
+        @Override
+        public void wakeup() {}
+
+        @Override
+        public void close() {}
+    }
+
+    private GroupMemberTasks tasks() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .to("out", Produced.with(Serdes.String(), Serdes.String()));
+        Topology topology = builder.build();
+        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, Exchange.TOPIC);
+        EngineConfig config = new EngineConfig(APP, new DefaultSerdes(null, null), OffsetReset.EARLIEST, 0, 1 << 20)
+                .withExchange(Exchange.TOPIC);
+        StoreOpener opener = (task, stores) -> new MemoryBackend(stores.size());
+        GroupLayout layout = new GroupLayout(topology, taskPlan, APP, log::partitionCount);
+        GroupMember member = new BackAgain();
+        return new GroupMemberTasks(
+                APP,
+                new Engine(topology, taskPlan, config, log, opener, member.transaction()),
+                member,
+                layout,
+                opener,
+                new StateUpdater(APP, topology, taskPlan, config, log, opener, layout, 1, InstantSource.system()));
+    }
+
+    /** Others may have done meanwhile what it has not committed. */
+    @Test
+    void doesNotCommitWhatItDidBefore() {
+        GroupMemberTasks tasks = tasks();
+        assertThat(tasks.canCommit()).isTrue();
+        tasks.onLost();
+        assertThat(tasks.canCommit()).isFalse();
+        assertThatThrownBy(tasks::startReadyTasks).isInstanceOf(CommitFailure.class);
+    }
+}

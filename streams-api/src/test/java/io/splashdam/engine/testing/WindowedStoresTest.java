@@ -1,0 +1,84 @@
+package io.splashdam.engine.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.state.serde.Serdes;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.TestInputTopic;
+import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.kstream.internals.SessionWindow;
+import io.splashdam.streams.kstream.internals.TimeWindow;
+import io.splashdam.streams.state.KeyValueIterator;
+import io.splashdam.streams.state.ReadOnlySessionStore;
+import io.splashdam.streams.state.ReadOnlyWindowStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tables of windows and sessions answer from outside. */
+class WindowedStoresTest {
+    private static <K, V> List<KeyValue<K, V>> all(KeyValueIterator<K, V> entries) {
+        List<KeyValue<K, V>> all = new ArrayList<>();
+        try (entries) {
+            entries.forEachRemaining(all::add);
+        }
+        return all;
+    }
+
+    @Test
+    void windowsAreFoundByKeyAndTime() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis(100), Duration.ofMillis(200)))
+                .count(Materialized.as("counts"));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            in.pipeInput("a", "1", 10);
+            in.pipeInput("a", "2", 120);
+            in.pipeInput("b", "3", 130);
+            in.pipeInput("a", "4", 150);
+            ReadOnlyWindowStore<String, Long> counts = driver.getWindowStore("counts");
+            assertThat(counts.fetch("a", 100)).isEqualTo(2);
+            assertThat(counts.fetch("a", 101)).isNull();
+            assertThat(all(counts.fetch("a", Instant.ofEpochMilli(0), Instant.ofEpochMilli(100))))
+                    .containsExactly(KeyValue.pair(0L, 1L), KeyValue.pair(100L, 2L));
+            assertThat(all(counts.all()))
+                    .contains(KeyValue.pair(new Windowed<>("b", new TimeWindow(100, 200)), 1L))
+                    .hasSize(3);
+            in.pipeInput("a", "5", 1000);
+            assertThat(all(counts.all())).hasSize(1); // what is older than the retention is not found
+        }
+    }
+
+    @Test
+    void sessionsAreFoundByKeyAndTime() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMillis(50), Duration.ofMillis(500)))
+                .count(Materialized.as("visits"));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            in.pipeInput("a", "1", 10);
+            in.pipeInput("a", "2", 40);
+            in.pipeInput("a", "3", 200);
+            ReadOnlySessionStore<String, Long> visits = driver.getSessionStore("visits");
+            assertThat(visits.fetchSession("a", 10, 40)).isEqualTo(2);
+            assertThat(all(visits.fetch("a")))
+                    .containsExactly(
+                            KeyValue.pair(new Windowed<>("a", new SessionWindow(10, 40)), 2L),
+                            KeyValue.pair(new Windowed<>("a", new SessionWindow(200, 200)), 1L));
+            assertThat(all(visits.findSessions("a", 41, 300))).hasSize(1);
+        }
+    }
+}
