@@ -173,7 +173,11 @@ final class KafkaTransaction implements OutputTransaction {
         }
         try {
             Producer<byte[], byte[]> open = beginIfNecessary();
-            if (!offsets.isEmpty()) {
+            if (offsets.isEmpty()) {
+                // The producer can send EndTxn ahead of the last records (docs/compatibility.md). That cannot happen
+                // after a call that has waited for its sender thread, such as this one or the one below.
+                open.flush();
+            } else {
                 open.sendOffsetsToTransaction(KafkaOffsets.of(offsets), member.get());
             }
             open.commitTransaction();

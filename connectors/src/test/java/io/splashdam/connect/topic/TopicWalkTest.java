@@ -88,6 +88,8 @@ class TopicWalkTest {
                     expected.get(partition).add(text(key, value, timestampMs, header));
                 }
             }
+            // Without a flush, the client can end the transaction ahead of its records (docs/compatibility.md).
+            producer.flush();
             if (isAborted) {
                 producer.abortTransaction();
             } else {

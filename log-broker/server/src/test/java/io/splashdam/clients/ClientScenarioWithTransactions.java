@@ -73,10 +73,10 @@ public final class ClientScenarioWithTransactions implements Function<String, St
                         committed.add(value);
                     }
                 }
+                producer.flush();
                 if (isCommit) {
                     producer.commitTransaction();
                 } else {
-                    producer.flush();
                     producer.abortTransaction();
                 }
             }
@@ -139,6 +139,7 @@ public final class ClientScenarioWithTransactions implements Function<String, St
                 next.initTransactions();
                 next.beginTransaction();
                 next.send(new ProducerRecord<>("some", 0, "k", "of its heir"));
+                next.flush();
                 next.commitTransaction();
             }
             try {

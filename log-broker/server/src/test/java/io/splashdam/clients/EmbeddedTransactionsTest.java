@@ -155,6 +155,7 @@ class EmbeddedTransactionsTest {
         for (String value : List.of("a", "b", "c")) {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", value));
+            producer.flush();
             if (value.equals("b")) {
                 producer.abortTransaction();
             } else {

@@ -120,6 +120,7 @@ class TransactionVersionTest {
         for (int i = 0; i < 2; i++) {
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", "v"));
+            producer.flush();
             producer.commitTransaction();
         }
     }

@@ -143,6 +143,9 @@ final class TransactionLoad extends Thread {
             seen.add(new Event.WroteOffset(name, group(), INPUT.toString(), transactions));
             producer.sendOffsetsToTransaction(
                     Map.of(INPUT, new OffsetAndMetadata(transactions)), new ConsumerGroupMetadata(group()));
+        } else {
+            // Without a flush, the client can end the transaction ahead of its records (docs/compatibility.md).
+            producer.flush();
         }
     }
 

@@ -93,6 +93,8 @@ public final class KafkaTransactionsLoad implements Load {
             // The commit fails if a record does.
             var unused = producer.send(new ProducerRecord<>(topic.name(), partition, null, value));
         }
+        // Without a flush, the client can end the transaction ahead of its records (docs/compatibility.md).
+        producer.flush();
         producer.commitTransaction();
     }
 
