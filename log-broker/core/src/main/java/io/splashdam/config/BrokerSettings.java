@@ -68,17 +68,19 @@ final class BrokerSettings {
     static final Setting SOCKET_SEND_BUFFER = add(Setting.int32(
             "socket.send.buffer.bytes",
             BYTES,
-            "102400",
+            "-1",
             -1,
             NO_LIMIT,
-            "The size of the send buffer of each connection. -1 means the default of the operating system."));
+            "The size of the send buffer of each connection. With -1, the operating system adapts it to the traffic "
+                    + "(Kafka: 102400)."));
     static final Setting SOCKET_RECEIVE_BUFFER = add(Setting.int32(
             "socket.receive.buffer.bytes",
             BYTES,
-            "102400",
+            "-1",
             -1,
             NO_LIMIT,
-            "The size of the receive buffer of each connection. -1 means the default of the operating system."));
+            "The size of the receive buffer of each connection. With -1, the operating system adapts it to the traffic "
+                    + "(Kafka: 102400)."));
     static final Setting MAX_CONNECTIONS = add(Setting.int32(
             "max.connections",
             NONE,

@@ -164,6 +164,8 @@ class BrokerConfigTest {
         assertThat(differing)
                 .containsOnlyKeys(
                         "node.id",
+                        "socket.send.buffer.bytes",
+                        "socket.receive.buffer.bytes",
                         "sasl.enabled.mechanisms",
                         "sasl.mechanism.controller.protocol",
                         "sasl.mechanism.inter.broker.protocol",
