@@ -25,8 +25,10 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +47,8 @@ import picocli.CommandLine.Option;
             "  splashdam acls --add --allow-principal User:bob --producer --topic orders"
         })
 public final class AclsCommand implements Callable<Integer> {
+    private static final String TOPIC_CHARACTERS = "[A-Za-z0-9._-]+";
+
     private final Terminal terminal;
 
     @Option(names = "--list", description = "List ACLs (default).")
@@ -191,6 +195,13 @@ public final class AclsCommand implements Callable<Integer> {
         if (!pattern.patternType().isSpecific()) {
             throw CommandFailure.usage(
                     "this --resource-pattern-type only selects ACLs", "add them as literal or prefixed");
+        }
+        if (pattern.resourceType() == ResourceType.TOPIC
+                && !pattern.name().matches(TOPIC_CHARACTERS)
+                && !(pattern.name().equals("*") && pattern.patternType() == PatternType.LITERAL)) {
+            throw CommandFailure.usage(
+                    "--topic '" + pattern.name() + "' would never match, because no topic can have this name",
+                    "use one name or 'PREFIX*', and repeat --topic for more");
         }
         return new AclBinding(
                 new ResourcePattern(pattern.resourceType(), pattern.name(), pattern.patternType()),
