@@ -94,6 +94,28 @@ class SecureTest {
     }
 
     @Test
+    void settingsThatAreSavedWithoutALoginTrustTheBroker() {
+        Path found = directory.resolve("found.properties");
+
+        succeeded(CommandRun.of(
+                "users", "--set-password", "admin", "--data", data.toString(), "--save", found.toString()));
+
+        try (TestBroker broker = start(data)) {
+            succeeded(broker.run("users --command-config " + found));
+        }
+    }
+
+    @Test
+    void passwordIsNotSetInAMistypedDirectory() {
+        Path mistyped = directory.resolve("date");
+
+        CommandRun run = CommandRun.of("users", "--set-password", "admin", "--data", mistyped.toString());
+
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(mistyped).doesNotExist();
+    }
+
+    @Test
     void restoredBackupDoesNotStartOpen() {
         Path restored = directory.resolve("restored");
         String backup = directory.resolve("backup").toString();

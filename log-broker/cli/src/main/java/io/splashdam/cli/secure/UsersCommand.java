@@ -128,6 +128,11 @@ public final class UsersCommand implements Callable<Integer> {
                     "'" + user + "' is reserved or not a valid user name",
                     "use at most 255 ASCII characters, without the prefix User:");
         }
+        // Only --add may prepare a new directory. Otherwise the old password would silently stay valid.
+        if (changed != null && data != null && !Files.isDirectory(data)) {
+            throw CommandFailure.notFound(
+                    "--data " + data + " is not a directory", "name the data directory of the broker");
+        }
         if (saved != null && Files.exists(saved)) {
             throw new CommandFailure(ExitCode.CONFLICT, "--save " + saved + ": the file exists", "choose another name");
         }
@@ -205,7 +210,20 @@ public final class UsersCommand implements Callable<Integer> {
                 connection.put(key, String.valueOf(value));
             }
         });
+        if (data != null && connection.keySet().stream().noneMatch(key -> key.startsWith("ssl.truststore."))) {
+            connection.putAll(trustStoreOf(SecurityFiles.of(data)));
+        }
         SecurityFiles.writePrivate(saved, SettingsText.client(connection, user, password));
+    }
+
+    private static Map<String, String> trustStoreOf(SecurityFiles files) throws IOException {
+        return files.has(SecurityFiles.AUTHORITY)
+                ? Map.of(
+                        "ssl.truststore.type",
+                        "PEM",
+                        "ssl.truststore.certificates",
+                        files.read(SecurityFiles.AUTHORITY))
+                : Map.of();
     }
 
     private void report(String done, String user, String password) {
