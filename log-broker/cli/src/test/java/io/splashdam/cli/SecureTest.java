@@ -116,6 +116,24 @@ class SecureTest {
     }
 
     @Test
+    void rejectedCertificateAndMissingPermissionAreNotBlamedOnThePassword() {
+        Path other = directory.resolve("other");
+        Path alice = directory.resolve("alice.properties");
+        succeeded(CommandRun.of("secure", "--data", other.toString()));
+
+        try (TestBroker broker = start(data)) {
+            succeeded(broker.run("users --add alice --save " + alice + asAdmin));
+
+            assertThat(broker.run("users --command-config " + other.resolve("security/client.properties"))
+                            .err())
+                    .contains("certification path", "ca.pem")
+                    .hasLineCount(1);
+            assertThat(broker.run("users --command-config " + alice).err())
+                    .contains("DESCRIBE on the cluster; ", "splashdam acls");
+        }
+    }
+
+    @Test
     void restoredBackupDoesNotStartOpen() {
         Path restored = directory.resolve("restored");
         String backup = directory.resolve("backup").toString();

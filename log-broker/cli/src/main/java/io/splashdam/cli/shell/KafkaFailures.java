@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
@@ -64,7 +65,8 @@ public final class KafkaFailures {
         }
         ExitCode code = exitCode(cause);
         String what = operation + " at " + bootstrap + ": " + sentence(cause);
-        return new CommandFailure(code, what, remedy(cause, code));
+        String remedy = remedy(cause, code);
+        return new CommandFailure(code, remedy.isEmpty() ? what : what.replaceFirst("\\.$", ""), remedy);
     }
 
     /** Returns the cause of an exception without the wrappers that futures add. */
@@ -115,6 +117,10 @@ public final class KafkaFailures {
     }
 
     private static String sentence(Throwable cause) {
+        // Kafka's message is always "SSL handshake failed".
+        if (cause instanceof SslAuthenticationException && cause.getCause() != null) {
+            return "the TLS handshake failed (" + sentence(cause.getCause()) + ")";
+        }
         String message = cause.getMessage();
         return message == null || message.isBlank() ? cause.getClass().getSimpleName() : message.strip();
     }
@@ -123,8 +129,15 @@ public final class KafkaFailures {
         if (cause instanceof UnsupportedVersionException) {
             return "this broker does not support a request that the command needs";
         }
-        if (cause instanceof AuthenticationException || cause instanceof AuthorizationException) {
+        if (cause instanceof SslAuthenticationException) {
+            return "the client must trust the broker's ca.pem and use a host name of its certificate;"
+                    + " `splashdam secure --renew --host NAME` adds one";
+        }
+        if (cause instanceof AuthenticationException) {
             return "check the credentials given with --command-config";
+        }
+        if (cause instanceof AuthorizationException) {
+            return "allow it with `splashdam acls`, or select another user with --command-config";
         }
         if (cause instanceof GroupNotEmptyException) {
             return "stop the group's members first";
