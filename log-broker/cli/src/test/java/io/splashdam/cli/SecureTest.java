@@ -134,6 +134,16 @@ class SecureTest {
     }
 
     @Test
+    void wildcardAddressIsNotAHostOfACertificate() {
+        Path other = directory.resolve("other");
+
+        CommandRun run = CommandRun.of("secure", "--data", other.toString(), "--host", "0.0.0.0");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(other).doesNotExist();
+    }
+
+    @Test
     void restoredBackupDoesNotStartOpen() {
         Path restored = directory.resolve("restored");
         String backup = directory.resolve("backup").toString();

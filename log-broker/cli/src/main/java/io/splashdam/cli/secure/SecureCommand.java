@@ -4,10 +4,12 @@ import io.splashdam.cli.shell.CommandFailure;
 import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.config.Endpoint;
+import io.splashdam.config.IpLiteral;
 import io.splashdam.failure.FailureText;
 import io.splashdam.tls.CertificateAuthority;
 import io.splashdam.tls.Identity;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -115,6 +117,12 @@ public final class SecureCommand implements Callable<Integer> {
             if (!CertificateAuthority.isHost(host)) {
                 throw CommandFailure.usage(
                         "--host " + host + " is not a host name or IP address", "omit the protocol and the port");
+            }
+            InetAddress address = IpLiteral.parse(host);
+            if (address != null && address.isAnyLocalAddress()) {
+                throw CommandFailure.usage(
+                        "--host " + host + " is not an address that clients can connect to",
+                        "use the name or address that the broker advertises");
             }
         }
         if (days < 1 || days > AUTHORITY_VALIDITY.toDays()) {
