@@ -21,8 +21,11 @@ public final class FetchSessions {
     /** A session that was used within this time is not evicted. */
     static final long MIN_EVICTION_MS = 120_000;
 
-    /** Maximum number of partitions of all sessions together. They use about 100 MB. */
-    static final int MAX_PARTITIONS = 500_000;
+    private static final int BYTES_PER_PARTITION = 200;
+
+    /** Maximum number of partitions of all sessions together. A session needs no permission, so they get an eighth of the heap at most. */
+    static final int MAX_PARTITIONS =
+            (int) Math.min(500_000, Runtime.getRuntime().maxMemory() / 8 / BYTES_PER_PARTITION);
 
     private static final int FIRST_WITH_IDS = 13;
 

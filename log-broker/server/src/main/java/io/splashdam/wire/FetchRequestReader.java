@@ -25,6 +25,8 @@ final class FetchRequestReader {
     private final ByteBufReadable in;
     private final short version;
     private final boolean isFlexible;
+    private final int maxPartitions;
+    private int partitionCount;
 
     // Fields that may be set by tagged fields
     private @Nullable String clusterId;
@@ -33,14 +35,15 @@ final class FetchRequestReader {
     private UUID directoryId = RequestedTopic.NO_ID;
     private long highWatermark = FetchRequest.HIGH_WATERMARK_UNSUPPORTED;
 
-    private FetchRequestReader(ByteBufReadable in, short version) {
+    private FetchRequestReader(ByteBufReadable in, short version, int maxPartitions) {
+        this.maxPartitions = maxPartitions;
         this.in = in;
         this.version = version;
         this.isFlexible = version >= FetchRequest.FIRST_FLEXIBLE;
     }
 
-    static FetchRequest read(ByteBufReadable in, short version) {
-        return new FetchRequestReader(in, version).read();
+    static FetchRequest read(ByteBufReadable in, short version, int maxPartitions) {
+        return new FetchRequestReader(in, version, maxPartitions).read();
     }
 
     private FetchRequest read() {
@@ -79,7 +82,7 @@ final class FetchRequestReader {
         List<FetchRequest.FetchPartition> partitions = new ArrayList<>(4);
         for (int topics = in.count(isFlexible, LEAST_TOPIC_BYTES); topics > 0; topics--) {
             RequestedTopic topic = topic();
-            for (int left = in.count(isFlexible, LEAST_PARTITION_BYTES); left > 0; left--) {
+            for (int left = countPartitions(LEAST_PARTITION_BYTES); left > 0; left--) {
                 partitions.add(partition(topic));
             }
             in.skipTags(isFlexible);
@@ -119,12 +122,21 @@ final class FetchRequestReader {
         List<FetchRequest.ForgottenPartition> forgotten = new ArrayList<>(4);
         for (; topics > 0; topics--) {
             RequestedTopic topic = topic();
-            for (int left = in.count(isFlexible, INDEX_BYTES); left > 0; left--) {
+            for (int left = countPartitions(INDEX_BYTES); left > 0; left--) {
                 forgotten.add(new FetchRequest.ForgottenPartition(topic, in.readInt()));
             }
             in.skipTags(isFlexible);
         }
         return forgotten;
+    }
+
+    private int countPartitions(int leastBytes) {
+        int count = in.count(isFlexible, leastBytes);
+        partitionCount += count;
+        if (partitionCount > maxPartitions) {
+            throw RequestDecoder.tooMany(maxPartitions, "partitions");
+        }
+        return count;
     }
 
     private RequestedTopic topic() {

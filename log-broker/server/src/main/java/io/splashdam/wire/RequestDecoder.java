@@ -12,11 +12,22 @@ public final class RequestDecoder {
      */
     public static final int MAX_DECODED_BYTES = 8 << 20;
 
-    private final SupportedApis apis;
+    /** Requests are decoded before they are authorized. A field and its part of the response take up to about 100 bytes. */
+    private static final int HEAP_BYTES_PER_FIELD = 512;
 
-    /** Creates a decoder that accepts the given APIs. */
+    private static final int FIELDS_PER_FETCHED_PARTITION = 2;
+
+    private final SupportedApis apis;
+    private final int maxFields;
+
+    /** Creates a decoder that accepts the given APIs, and as many fields in a request as the heap can hold. */
     public RequestDecoder(SupportedApis apis) {
+        this(apis, (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_FIELD));
+    }
+
+    RequestDecoder(SupportedApis apis, int maxFields) {
         this.apis = apis;
+        this.maxFields = maxFields;
     }
 
     /**
@@ -54,18 +65,25 @@ public final class RequestDecoder {
         }
     }
 
-    private static DecodedRequest decode(KafkaApi api, ByteBufReadable in) {
+    private DecodedRequest decode(KafkaApi api, ByteBufReadable in) {
         RequestHeader header = header(api, in);
         short version = header.version();
         return switch (api) {
             case PRODUCE -> new DecodedRequest.Produce(header, ProduceRequestReader.read(in, version));
-            case FETCH -> new DecodedRequest.Fetch(header, FetchRequestReader.read(in, version));
+            case FETCH ->
+                new DecodedRequest.Fetch(
+                        header, FetchRequestReader.read(in, version, maxFields / FIELDS_PER_FETCHED_PARTITION));
             default -> {
                 ApiMessage body = api.newRequest();
-                body.read(in, version);
+                body.read(new CountingReadable(in, maxFields), version);
                 yield new DecodedRequest.Request(header, body);
             }
         };
+    }
+
+    static MalformedRequestException tooMany(int limit, String what) {
+        return new MalformedRequestException("it has more than " + limit + " " + what
+                + "; send smaller requests, or give the broker more heap (-Xmx)");
     }
 
     private static RequestHeader header(KafkaApi api, ByteBufReadable in) {

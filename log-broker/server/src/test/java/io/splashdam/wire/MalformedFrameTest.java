@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 class MalformedFrameTest {
-    private static final RequestDecoder DECODER = new RequestDecoder(SupportedApis.ALL);
+    private static final RequestDecoder DECODER = new RequestDecoder(SupportedApis.ALL, Integer.MAX_VALUE);
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /**
