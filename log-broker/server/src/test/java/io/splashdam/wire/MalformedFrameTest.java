@@ -185,11 +185,19 @@ class MalformedFrameTest {
 
     /** Decodes a frame. Checks that this throws no exception and allocates memory in proportion to the frame. */
     private static DecodedRequest decode(ByteBuf frame) {
-        int bytes = frame.readableBytes();
+        return decode(frame, true);
+    }
+
+    /** The first use of a code path loads and links classes, so a result above the limit is measured again. */
+    private static DecodedRequest decode(ByteBuf frame, boolean mayRepeat) {
+        long limit = (long) ALLOCATED_PER_BYTE * frame.readableBytes() + ALLOCATED_ANYWAY;
         long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
-        DecodedRequest decodedRequest = DECODER.decode(frame);
+        DecodedRequest decodedRequest = DECODER.decode(frame.duplicate());
         long allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
-        assertThat(allocated).isLessThan((long) ALLOCATED_PER_BYTE * bytes + ALLOCATED_ANYWAY);
+        if (allocated >= limit && mayRepeat) {
+            return decode(frame, false);
+        }
+        assertThat(allocated).isLessThan(limit);
         return decodedRequest;
     }
 
