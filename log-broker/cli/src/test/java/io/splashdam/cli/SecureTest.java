@@ -94,6 +94,56 @@ class SecureTest {
     }
 
     @Test
+    void settingsThatAreSavedWithoutALoginTrustTheBroker() {
+        Path found = directory.resolve("found.properties");
+
+        succeeded(CommandRun.of(
+                "users", "--set-password", "admin", "--data", data.toString(), "--save", found.toString()));
+
+        try (TestBroker broker = start(data)) {
+            succeeded(broker.run("users --command-config " + found));
+        }
+    }
+
+    @Test
+    void passwordIsNotSetInAMistypedDirectory() {
+        Path mistyped = directory.resolve("date");
+
+        CommandRun run = CommandRun.of("users", "--set-password", "admin", "--data", mistyped.toString());
+
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(mistyped).doesNotExist();
+    }
+
+    @Test
+    void rejectedCertificateAndMissingPermissionAreNotBlamedOnThePassword() {
+        Path other = directory.resolve("other");
+        Path alice = directory.resolve("alice.properties");
+        succeeded(CommandRun.of("secure", "--data", other.toString()));
+
+        try (TestBroker broker = start(data)) {
+            succeeded(broker.run("users --add alice --save " + alice + asAdmin));
+
+            assertThat(broker.run("users --command-config " + other.resolve("security/client.properties"))
+                            .err())
+                    .contains("certification path", "ca.pem")
+                    .hasLineCount(1);
+            assertThat(broker.run("users --command-config " + alice).err())
+                    .contains("DESCRIBE on the cluster; ", "splashdam acls");
+        }
+    }
+
+    @Test
+    void wildcardAddressIsNotAHostOfACertificate() {
+        Path other = directory.resolve("other");
+
+        CommandRun run = CommandRun.of("secure", "--data", other.toString(), "--host", "0.0.0.0");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(other).doesNotExist();
+    }
+
+    @Test
     void restoredBackupDoesNotStartOpen() {
         Path restored = directory.resolve("restored");
         String backup = directory.resolve("backup").toString();
