@@ -186,7 +186,7 @@ class CommandLineTest {
             var run = CommandRun.of("topics", "--list", "--bootstrap", address, "--command-config", "no-such-file");
 
             assertThat(run.exitCode()).isEqualTo(3);
-            assertThat(run.err()).contains("no-such-file");
+            assertThat(run.err()).contains("cannot read no-such-file: no such file or directory; check");
         }
     }
 }

@@ -7,7 +7,6 @@ import io.splashdam.cli.shell.Json;
 import io.splashdam.cli.shell.OutputOptions;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.TimeoutOption;
-import io.splashdam.failure.FailureText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -121,7 +120,7 @@ public final class ApplyCommand implements Callable<Integer> {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw CommandFailure.notFound("cannot read " + file + " (" + FailureText.of(e) + ")", "check --file");
+            throw CommandFailure.unreadable(file, e, "check --file");
         }
     }
 

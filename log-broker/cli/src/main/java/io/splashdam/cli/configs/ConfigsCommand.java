@@ -9,7 +9,6 @@ import io.splashdam.cli.shell.OutputOptions;
 import io.splashdam.cli.shell.Table;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.TimeoutOption;
-import io.splashdam.failure.FailureText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -213,8 +212,7 @@ public final class ConfigsCommand implements Callable<Integer> {
         try (Reader reader = Files.newBufferedReader(file)) {
             loaded.load(reader);
         } catch (IOException | IllegalArgumentException e) {
-            throw CommandFailure.notFound(
-                    "cannot read " + file + " (" + FailureText.of(e) + ")", "check --add-config-file");
+            throw CommandFailure.unreadable(file, e, "check --add-config-file");
         }
         return loaded;
     }

@@ -9,7 +9,6 @@ import io.splashdam.cli.shell.OutputOptions;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.TimeoutOption;
 import io.splashdam.cli.shell.TopicOffsets;
-import io.splashdam.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -308,7 +307,7 @@ public final class GroupsCommand implements Callable<Integer> {
         try {
             lines = Files.readAllLines(file);
         } catch (IOException e) {
-            throw CommandFailure.notFound("cannot read " + file + " (" + FailureText.of(e) + ")", "check --from-file");
+            throw CommandFailure.unreadable(file, e, "check --from-file");
         }
         List<Reset> all = ResetFile.parse(lines, groups.size() == 1 ? groups.get(0) : null, file.toString());
         return all.stream().filter(r -> allGroups || groups.contains(r.group())).toList();

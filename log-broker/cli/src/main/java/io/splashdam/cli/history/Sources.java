@@ -48,9 +48,7 @@ final class Sources {
                 add(Files.readString(file, StandardCharsets.ISO_8859_1), file.toString());
             }
         } catch (IOException e) {
-            throw CommandFailure.notFound(
-                    "cannot read " + path + " (" + FailureText.of(e) + ")",
-                    "name the data directory of a cluster's broker");
+            throw CommandFailure.unreadable(path, e, "name the data directory of a cluster's broker");
         }
     }
 

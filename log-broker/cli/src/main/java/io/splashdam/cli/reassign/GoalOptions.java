@@ -48,6 +48,15 @@ final class GoalOptions {
         return factor != null || balance || !awayFrom.isEmpty() || !brokerList.isEmpty();
     }
 
+    /** Returns the line to print if the plan is empty. */
+    String describeEmptyPlan() {
+        if (!isGiven()) {
+            return "no reassignment is running";
+        }
+        return "no replica has to move"
+                + (factor == null ? "" : "; replicas are only removed from topics that --topic names");
+    }
+
     void validate() {
         if (factor != null && factor < 1) {
             throw CommandFailure.usage("--replication-factor " + factor + " is too small", "it must be at least 1");

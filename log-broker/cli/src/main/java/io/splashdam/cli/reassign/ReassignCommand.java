@@ -92,7 +92,7 @@ public final class ReassignCommand implements Callable<Integer> {
         if (output.isJson()) {
             terminal.out().println(Json.line(report));
         } else if (report.partitions().isEmpty()) {
-            terminal.out().println(options.goal.isGiven() ? "no replica has to move" : "no reassignment is running");
+            terminal.out().println(options.goal.describeEmptyPlan());
         } else {
             report.print(terminal.out());
         }

@@ -9,7 +9,6 @@ import io.splashdam.cli.shell.KafkaFailures;
 import io.splashdam.cli.shell.OutputOptions;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.TimeoutOption;
-import io.splashdam.failure.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -194,7 +193,7 @@ public final class ProduceCommand implements Callable<Integer> {
             }
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "cannot read " + file + " (" + FailureText.of(e) + ")", "");
+            throw CommandFailure.unreadable(file, e, "check its name and permissions");
         }
     }
 

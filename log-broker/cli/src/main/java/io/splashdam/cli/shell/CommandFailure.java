@@ -1,5 +1,9 @@
 package io.splashdam.cli.shell;
 
+import io.splashdam.failure.FailureText;
+import java.io.IOException;
+import java.nio.file.Path;
+
 /** Ends a command with an exit code and one line of text that says what happened, where, and what to do. */
 public final class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -25,6 +29,12 @@ public final class CommandFailure extends RuntimeException {
     /** Returns a failure caused by a topic, group, partition or file that does not exist. */
     public static CommandFailure notFound(String what, String remedy) {
         return new CommandFailure(ExitCode.NOT_FOUND, what, remedy);
+    }
+
+    /** Returns a failure caused by a file that is missing, forbidden or malformed. */
+    public static CommandFailure unreadable(Path file, Exception cause, String remedy) {
+        String text = cause instanceof IOException ? FailureText.of(cause) : String.valueOf(cause.getMessage());
+        return notFound("cannot read " + (text.startsWith(file + ": ") ? text : file + ": " + text), remedy);
     }
 
     /** Returns the exit code of the process. */

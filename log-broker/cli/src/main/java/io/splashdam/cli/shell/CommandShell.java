@@ -89,7 +89,7 @@ public final class CommandShell {
             return failure;
         }
         if (thrown instanceof KafkaException) {
-            return KafkaFailures.of(thrown, "talking to the broker", "its address");
+            return KafkaFailures.of(thrown, "the request failed", "the broker");
         }
         String message = String.valueOf(thrown.getMessage());
         return new CommandFailure(ExitCode.FAILED, thrown.getClass().getSimpleName() + ": " + message, "");

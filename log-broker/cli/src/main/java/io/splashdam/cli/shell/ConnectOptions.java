@@ -212,8 +212,7 @@ public final class ConnectOptions {
         try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             loaded.load(reader);
         } catch (IOException | IllegalArgumentException e) {
-            throw CommandFailure.notFound(
-                    "cannot read " + file + " (" + e.getMessage() + ")", "check --command-config");
+            throw CommandFailure.unreadable(file, e, "check --command-config");
         }
         return loaded;
     }

@@ -2,7 +2,6 @@ package io.splashdam.cli.shell;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ public record PartitionsFile(Path file, String example) {
             throw CommandFailure.usage(
                     file + " is not valid JSON (" + e.getOriginalMessage() + ")", "write " + example);
         } catch (IOException e) {
-            throw CommandFailure.notFound("cannot read " + file + " (" + FailureText.of(e) + ")", "check the path");
+            throw CommandFailure.unreadable(file, e, "check the path");
         }
     }
 }

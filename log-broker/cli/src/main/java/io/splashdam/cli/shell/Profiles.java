@@ -57,7 +57,7 @@ final class Profiles {
             throw CommandFailure.notFound(
                     "no profiles: " + file + " does not exist", "write NAME.bootstrap=HOST:PORT there");
         } catch (IOException | IllegalArgumentException e) {
-            throw CommandFailure.notFound("cannot read " + file + " (" + e.getMessage() + ")", "check that file");
+            throw CommandFailure.unreadable(file, e, "check that file");
         }
         return of(file, loaded);
     }
