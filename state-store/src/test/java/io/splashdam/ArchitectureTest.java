@@ -27,18 +27,6 @@ class ArchitectureTest {
             slices().matching("io.splashdam.state.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule serdesAreAtTheBottom = noClasses()
-            .that()
-            .resideInAPackage("io.splashdam.state.serde..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "io.splashdam.state",
-                    "io.splashdam.state.rocksdb..",
-                    "io.splashdam.state.memory..",
-                    "io.splashdam.state.changelog..");
-
-    @ArchTest
     static final ArchRule theContractKnowsNoBackend = noClasses()
             .that()
             .resideInAPackage("io.splashdam.state")

@@ -1,106 +1,137 @@
 package io.splashdam;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KafkaClientSupplier;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 
+/** Verifies the dependencies between the packages of this module. docs/architecture.md describes the packages. */
 @AnalyzeClasses(
         packages = {
-            "io.splashdam.topology",
-            "io.splashdam.picture",
-            "io.splashdam.time",
-            "io.splashdam.stores",
-            "io.splashdam.processor",
-            "io.splashdam.async",
-            "io.splashdam.delay",
-            "io.splashdam.errors",
-            "io.splashdam.operator",
-            "io.splashdam.task",
-            "io.splashdam.dsl",
-            "io.splashdam.runtime",
-            "io.splashdam.embedded",
-            "io.splashdam.kafka",
             "io.splashdam.streams",
+            "io.splashdam.engine",
+            "io.splashdam.embedded",
+            "io.splashdam.picture",
             "io.splashdam.query",
-            "io.splashdam.run",
-            "io.splashdam.testing"
+            "io.splashdam.run"
         },
         importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchRule packagesDependOnLowerLayersOnly = layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .layer("run")
-            .definedBy("io.splashdam.run..")
-            .layer("query")
-            .definedBy("io.splashdam.query..")
-            .layer("streams")
-            .definedBy("io.splashdam.streams..", "io.splashdam.testing..")
-            .layer("clients")
-            .definedBy("io.splashdam.embedded..", "io.splashdam.kafka..")
-            .layer("runtime")
-            .definedBy("io.splashdam.runtime..")
-            .layer("dsl")
-            .definedBy("io.splashdam.dsl..")
-            .layer("task")
-            .definedBy("io.splashdam.task..")
-            .layer("operator")
-            .definedBy("io.splashdam.operator..")
-            .layer("topology")
-            .definedBy("io.splashdam.topology..")
-            .layer("picture")
-            .definedBy("io.splashdam.picture..")
-            .whereLayer("picture")
-            .mayOnlyAccessLayers("topology")
-            .layer("time")
-            .definedBy("io.splashdam.time..")
-            .layer("processor")
-            .definedBy("io.splashdam.processor..")
-            .layer("async")
-            .definedBy("io.splashdam.async..")
-            .layer("delay")
-            .definedBy("io.splashdam.delay..")
-            .layer("errors")
-            .definedBy("io.splashdam.errors..")
-            .whereLayer("time")
-            .mayNotAccessAnyLayer()
-            .layer("stores")
-            .definedBy("io.splashdam.stores..")
-            .whereLayer("run")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("query")
-            .mayOnlyBeAccessedByLayers("run")
-            .whereLayer("streams")
-            .mayOnlyBeAccessedByLayers("run", "query")
-            .whereLayer("clients")
-            .mayOnlyBeAccessedByLayers("run", "streams")
-            .whereLayer("runtime")
-            .mayOnlyBeAccessedByLayers("run", "query", "streams", "clients")
-            .whereLayer("dsl")
-            .mayOnlyBeAccessedByLayers("run", "streams", "clients", "runtime")
-            .whereLayer("processor")
-            .mayOnlyBeAccessedByLayers(
-                    "run", "streams", "clients", "runtime", "dsl", "task", "errors", "async", "delay")
-            .whereLayer("async")
-            .mayOnlyBeAccessedByLayers("run", "streams", "clients", "runtime", "dsl")
-            .whereLayer("delay")
-            .mayOnlyBeAccessedByLayers("dsl")
-            .whereLayer("errors")
-            .mayOnlyBeAccessedByLayers("run", "streams", "clients", "runtime", "dsl", "task", "delay")
-            .whereLayer("task")
-            .mayOnlyBeAccessedByLayers("run", "query", "streams", "clients", "runtime", "dsl")
-            .whereLayer("operator")
-            .mayOnlyBeAccessedByLayers(
-                    "run", "streams", "clients", "runtime", "dsl", "task", "errors", "processor", "async", "delay");
+    private static final String ROOT = "io.splashdam.";
+    private static final String API = "io.splashdam.streams..";
+
+    /** The layers outside of the API from top to bottom. A package may depend on the packages of lower layers only. */
+    private static final List<Set<String>> LAYERS = List.of(
+            Set.of("run"),
+            Set.of("query"),
+            Set.of("engine.app", "engine.testing"),
+            Set.of("embedded"),
+            Set.of("engine.kafka"),
+            Set.of("engine.runtime"),
+            Set.of("engine.dsl"),
+            Set.of("engine.async", "engine.delay"),
+            Set.of("engine.processor", "engine.task"),
+            Set.of("engine.operator.foreignkey"),
+            Set.of("engine.operator.join", "engine.operator.window"),
+            Set.of("engine.operator.table"),
+            Set.of("engine.operator"),
+            Set.of("engine.stores", "picture"),
+            Set.of("engine.topology"),
+            Set.of("engine.serde", "engine.time"));
 
     @ArchTest
-    static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.splashdam.(*)..").should().beFreeOfCycles();
+    static void packagesDependOnLowerLayersOnly(JavaClasses classes) {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass from : classes) {
+            if (from.getPackageName().startsWith(ROOT + "streams")) {
+                continue;
+            }
+            assertThat(layer(from)).as("the layer of %s", from.getPackageName()).isNotNegative();
+            for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
+                JavaClass to = dependency.getTargetClass();
+                if (layer(to) >= 0
+                        && layer(to) <= layer(from)
+                        && !to.getPackageName().equals(from.getPackageName())) {
+                    violations.add(from.getName() + " -> " + to.getName());
+                }
+            }
+        }
+        assertThat(violations).isEmpty();
+    }
+
+    private static int layer(JavaClass type) {
+        return IntStream.range(0, LAYERS.size())
+                .filter(index -> LAYERS.get(index).stream()
+                        .anyMatch(name -> type.getPackageName().equals(ROOT + name)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** The engine implements the API, so that a dependency on these classes would bypass the layers. */
+    @ArchTest
+    static final ArchRule engineDoesNotCallApplications = noClasses()
+            .that()
+            .resideInAPackage("io.splashdam.engine..")
+            .and()
+            .resideOutsideOfPackage("io.splashdam.engine.app")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(
+                    StreamsApp.class,
+                    KafkaStreams.class,
+                    AppConfig.class,
+                    TopologyTestDriver.class,
+                    StreamsBuilder.class,
+                    Topology.class);
+
+    @ArchTest
+    static final ArchRule onlyEntryPointsOfTheApiRunTopologies = noClasses()
+            .that()
+            .resideInAPackage("io.splashdam.streams.*..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.splashdam.engine.app..",
+                    "io.splashdam.engine.runtime..",
+                    "io.splashdam.engine.kafka..",
+                    "io.splashdam.engine.task..",
+                    "io.splashdam.engine.processor..",
+                    "io.splashdam.engine.operator..");
+
+    /** The relocated artifact contains the API and the engine only. */
+    @ArchTest
+    static final ArchRule apiAndEngineNeedNoTools = noClasses()
+            .that()
+            .resideInAnyPackage(API, "io.splashdam.engine..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.splashdam.embedded..", "io.splashdam.picture..", "io.splashdam.query..", "io.splashdam.run..");
 
     @ArchTest
     static final ArchRule onlyOnePackageUsesTheBroker = noClasses()
@@ -111,25 +142,23 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "io.splashdam.local..", "io.splashdam.broker..", "io.splashdam.record..", "io.splashdam.ring..");
 
+    /** Other packages may use the records of Kafka's clients, and the API may create clients. */
     @ArchTest
     static final ArchRule onlyOnePackageUsesKafkasClients = noClasses()
             .that()
-            .resideOutsideOfPackage("io.splashdam.kafka..")
+            .resideOutsideOfPackage("io.splashdam.engine.kafka..")
+            .and()
+            .doNotBelongToAnyOf(KafkaClientSupplier.class, DefaultKafkaClientSupplier.class)
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.kafka..");
+            .dependOnClassesThat(resideInAnyPackage("org.apache.kafka.clients..")
+                    .and(not(belongToAnyOf(ConsumerRecord.class, ProducerRecord.class))));
 
+    /** Kafka has no public implementation of headers. */
     @ArchTest
-    static final ArchRule ofKafkaOnlyWhatIsPublic =
-            noClasses().should().dependOnClassesThat().resideInAnyPackage("org.apache.kafka..internals..");
-
-    @ArchTest
-    static final ArchRule logClientsAreIndependent = noClasses()
-            .that()
-            .resideInAPackage("io.splashdam.kafka..")
+    static final ArchRule ofKafkaOnlyWhatIsPublic = noClasses()
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.splashdam.embedded..");
+            .dependOnClassesThat(resideInAnyPackage("org.apache.kafka..internals..")
+                    .and(not(belongToAnyOf(RecordHeader.class, RecordHeaders.class))));
 
     @ArchTest
     static final ArchRule noRocksDbAndNoNettyHere =
@@ -138,7 +167,11 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule graphOperatorsAndTasksArePure = noClasses()
             .that()
-            .resideInAnyPackage("io.splashdam.topology..", "io.splashdam.operator..", "io.splashdam.task..")
+            .resideInAnyPackage(
+                    "io.splashdam.engine.topology..",
+                    "io.splashdam.engine.operator..",
+                    "io.splashdam.engine.task..",
+                    "io.splashdam.engine.serde..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -1,8 +1,8 @@
 package io.splashdam.connect;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Header;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Represents a record of a topic that a {@link Sink} is to write. The arrays must not be modified. */

@@ -1,7 +1,7 @@
 package io.splashdam.connect;
 
-import io.splashdam.engine.operator.Header;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 package io.splashdam.connect;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -46,6 +48,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyPortsOfTheLogAreKnown = noClasses()
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.local..", "io.splashdam.ring..", "org.apache.kafka..");
+            .dependOnClassesThat(resideInAnyPackage("io.splashdam.local..", "io.splashdam.ring..", "org.apache.kafka..")
+                    // Records have Kafka's headers.
+                    .and(not(resideInAnyPackage("org.apache.kafka.common.header.."))));
 }

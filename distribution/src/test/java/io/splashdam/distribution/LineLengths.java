@@ -1,12 +1,12 @@
 package io.splashdam.distribution;
 
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** A user's application, which the installed {@code splashdam run} starts. */
 public final class LineLengths implements Application {

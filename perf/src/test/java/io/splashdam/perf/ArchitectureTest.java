@@ -1,5 +1,8 @@
 package io.splashdam.perf;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -7,6 +10,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.apache.kafka.common.TopicPartition;
 
 @AnalyzeClasses(packages = "io.splashdam.perf", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -19,8 +23,10 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.splashdam.perf.kafka..")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.apache.kafka..");
+            .dependOnClassesThat(resideInAPackage("org.apache.kafka..")
+                    // The API of topologies uses these.
+                    .and(not(resideInAPackage("org.apache.kafka.common.serialization")))
+                    .and(not(equivalentTo(TopicPartition.class))));
 
     @ArchTest
     static final ArchRule onlyOnePackageUsesTheBroker = noClasses()

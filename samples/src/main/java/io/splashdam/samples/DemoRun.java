@@ -45,9 +45,7 @@ final class DemoRun {
         client.createTopicIfAbsent(WordCount.LINES, PARTITIONS, Map.of());
         client.createTopicIfAbsent(WordCount.COUNTS, PARTITIONS, Map.of());
         app = new StreamsApp(
-                WordCount.topology(),
-                AppConfig.of(APPLICATION).withStateDir(stateDirectory),
-                Embedded.on(splashdam));
+                WordCount.topology(), AppConfig.of(APPLICATION).withStateDir(stateDirectory), Embedded.on(splashdam));
     }
 
     /**

@@ -2,7 +2,6 @@ package org.example;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
@@ -13,6 +12,7 @@ import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Counts the words of the topic {@code lines}. The counts are in the topic {@code counts}. */
 public class WordCount {

@@ -3,11 +3,11 @@ package org.example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.splashdam.junit.SplashdamExtension;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.TopologyTestDriver;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -1,6 +1,5 @@
 package io.splashdam.state;
 
-import io.splashdam.state.serde.Serdes;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +44,7 @@ public record StoreFormat(
         return new StoreFormat(shape.kind(), store.layout(), shape.segmentMs(), shape.retainsDuplicates(), null, null);
     }
 
-    /** Returns the same format with serdes; see {@link Serdes#format}. */
+    /** Returns the same format with the names of the formats of keys and values. Null means unknown. */
     public StoreFormat withSerdes(@Nullable String key, @Nullable String value) {
         return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value);
     }

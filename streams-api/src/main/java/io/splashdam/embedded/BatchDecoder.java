@@ -2,16 +2,16 @@ package io.splashdam.embedded;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;
-import io.splashdam.record.RecordHeader;
 import io.splashdam.record.RecordView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,8 +132,8 @@ final class BatchDecoder {
 
     private static List<Header> headers(RecordView record) {
         List<Header> headers = new ArrayList<>(record.headerCount());
-        for (RecordHeader header : record.headers()) {
-            headers.add(new Header(header.key(), header.value()));
+        for (var header : record.headers()) {
+            headers.add(new RecordHeader(header.key(), header.value()));
         }
         return headers;
     }

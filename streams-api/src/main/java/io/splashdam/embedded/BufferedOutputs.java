@@ -2,7 +2,6 @@ package io.splashdam.embedded;
 
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.Outputs;
 import io.splashdam.local.LocalClient;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.header.Header;
 
 /**
  * Collects the records of a commit, encoded as batches for each partition. There are two sets of buffers, so that

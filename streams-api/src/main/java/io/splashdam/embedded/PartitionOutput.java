@@ -1,11 +1,11 @@
 package io.splashdam.embedded;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**

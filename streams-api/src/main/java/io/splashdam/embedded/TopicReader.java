@@ -1,15 +1,17 @@
 package io.splashdam.embedded;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.local.LocalReader;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;
 import io.splashdam.record.RecordView;
-import io.splashdam.state.serde.Serde;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,8 @@ public final class TopicReader {
             Serde<K> keySerde,
             Serde<V> valueSerde,
             BiConsumer<@Nullable K, @Nullable V> action) {
+        Codec<K> keys = Codecs.forStore(keySerde, topic);
+        Codec<V> values = Codecs.forStore(valueSerde, topic);
         BatchView view = new BatchView();
         RecordCursor cursor = RecordCursor.skippingDamage();
         for (int partition = 0; partition < splashdam.client().partitionCount(topic); partition++) {
@@ -58,7 +62,7 @@ public final class TopicReader {
                         view.wrap(batches, at);
                         if (!view.isControl()) {
                             cursor.open(view);
-                            each(cursor, start, keySerde, valueSerde, action);
+                            each(cursor, start, keys, values, action);
                             SkippedRecords.report(topic, partition, view, cursor);
                         }
                     }
@@ -70,8 +74,8 @@ public final class TopicReader {
     private static <K, V> void each(
             RecordCursor cursor,
             long start,
-            Serde<K> keySerde,
-            Serde<V> valueSerde,
+            Codec<K> keySerde,
+            Codec<V> valueSerde,
             BiConsumer<@Nullable K, @Nullable V> action) {
         RecordView record = cursor.record();
         while (cursor.next()) {
@@ -81,7 +85,7 @@ public final class TopicReader {
         }
     }
 
-    private static <T> @Nullable T object(byte @Nullable [] bytes, Serde<T> serde) {
+    private static <T> @Nullable T object(byte @Nullable [] bytes, Codec<T> serde) {
         return bytes == null ? null : serde.deserialize(bytes, 0, bytes.length);
     }
 }

@@ -1,11 +1,15 @@
 package io.splashdam.embedded;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import java.util.List;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +28,8 @@ public final class TopicWriter<K, V> implements AutoCloseable {
 
     private final LocalClient client;
     private final String topic;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Codec<K> keySerde;
+    private final Codec<V> valueSerde;
     private final PartitionOutput[] partitions;
     private final ByteSink keyBytes = new ByteSink(64);
     private final ByteSink valueBytes = new ByteSink(256);
@@ -39,8 +43,8 @@ public final class TopicWriter<K, V> implements AutoCloseable {
         }
         this.client = client;
         this.topic = topic;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.keySerde = Codecs.forTopic(keySerde, topic);
+        this.valueSerde = Codecs.forTopic(valueSerde, topic);
         this.partitions = new PartitionOutput[count];
         for (int i = 0; i < count; i++) {
             partitions[i] = new PartitionOutput();
@@ -63,6 +67,12 @@ public final class TopicWriter<K, V> implements AutoCloseable {
      * @param timestampMs the timestamp of the record, in milliseconds since 1970
      */
     public void write(@Nullable K key, @Nullable V value, long timestampMs) {
+        Headers headers = null;
+        if (keySerde.usesHeaders() || valueSerde.usesHeaders()) {
+            headers = new RecordHeaders();
+            keySerde.setHeaders(headers);
+            valueSerde.setHeaders(headers);
+        }
         keyBytes.clear();
         valueBytes.clear();
         if (key != null) {
@@ -84,7 +94,7 @@ public final class TopicWriter<K, V> implements AutoCloseable {
                 valueBytes.array(),
                 0,
                 value == null ? -1 : valueBytes.size(),
-                List.of());
+                headers == null ? List.of() : List.of(headers.toArray()));
         if (partitions[partition].bytes() > FULL_BYTES) {
             send(partition);
         }

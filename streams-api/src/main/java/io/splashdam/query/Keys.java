@@ -1,8 +1,8 @@
 package io.splashdam.query;
 
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.StandardCodecs;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** Converts a key from the text in a URL to the bytes that the store contains. */
 final class Keys {
-    private record NumberFormat<T>(Serde<T> serde, Function<String, T> parse) {
+    private record NumberFormat<T>(Codec<T> serde, Function<String, T> parse) {
         byte[] bytes(String text) {
             ByteSink sink = new ByteSink(Long.BYTES);
             serde.serialize(parse.apply(text), sink);
@@ -19,11 +19,11 @@ final class Keys {
     }
 
     private static final List<NumberFormat<?>> NUMBERS = List.of(
-            new NumberFormat<>(Serdes.Long(), Long::valueOf),
-            new NumberFormat<>(Serdes.Integer(), Integer::valueOf),
-            new NumberFormat<>(Serdes.Short(), Short::valueOf),
-            new NumberFormat<>(Serdes.Double(), Double::valueOf),
-            new NumberFormat<>(Serdes.Float(), Float::valueOf));
+            new NumberFormat<>(StandardCodecs.LONG, Long::valueOf),
+            new NumberFormat<>(StandardCodecs.INTEGER, Integer::valueOf),
+            new NumberFormat<>(StandardCodecs.SHORT, Short::valueOf),
+            new NumberFormat<>(StandardCodecs.DOUBLE, Double::valueOf),
+            new NumberFormat<>(StandardCodecs.FLOAT, Float::valueOf));
 
     private Keys() {}
 
@@ -33,7 +33,7 @@ final class Keys {
      *
      * @throws QueryFailure if the text is not a valid key
      */
-    static byte[] bytes(Serde<?> serde, String text) {
+    static byte[] bytes(Codec<?> serde, String text) {
         try {
             for (NumberFormat<?> number : NUMBERS) {
                 if (number.serde().equals(serde)) {

@@ -1,9 +1,9 @@
 package io.splashdam.query;
 
 import io.splashdam.engine.app.AskedStore;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.serde.Serde;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
         return row;
     }
 
-    private static Object json(Serde<?> serde, byte[] bytes, int at) {
+    private static Object json(Codec<?> serde, byte[] bytes, int at) {
         return ResponseJson.of(serde.deserialize(bytes, at, bytes.length - at));
     }
 

@@ -88,7 +88,8 @@ final class ApplicationClass {
                     type.getName() + ": topology() returns a topology of Kafka Streams; change the imports as described"
                             + " in docs/from-kafka-streams.md");
         }
-        if (!Modifier.isStatic(method.getModifiers()) || !ProcessorTopology.class.isAssignableFrom(method.getReturnType())) {
+        if (!Modifier.isStatic(method.getModifiers())
+                || !ProcessorTopology.class.isAssignableFrom(method.getReturnType())) {
             throw notAnApplication(type);
         }
         // Neither the class nor the method has to be public.
@@ -112,7 +113,7 @@ final class ApplicationClass {
         return new RunFailure(
                 RunFailure.FAILED,
                 type.getName()
-                        + " is not an application: expected `public static ProcessorTopology topology()` or a class that implements "
+                        + " is not an application: expected `public static Topology topology()` or a class that implements "
                         + Application.class.getName());
     }
 

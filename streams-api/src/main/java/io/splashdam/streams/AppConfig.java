@@ -7,7 +7,6 @@ import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.state.rocksdb.RocksMemory;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;
@@ -17,10 +16,12 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of an application. Cannot be wrong: each is checked when the record is made.
+ * Holds the settings of an application. They are checked when the record is created, which throws an
+ * {@link IllegalArgumentException} for an invalid one. Immutable. Kafka Streams does not have this class.
  *
  * <pre>{@code
  * AppConfig config = AppConfig.of("word-count")
@@ -71,8 +72,7 @@ public record AppConfig(
         @Nullable Serde<?> defaultKeySerde,
         @Nullable Serde<?> defaultValueSerde,
         @Nullable TimestampExtractor defaultTimestampExtractor,
-        Map<String, Object> given)
-        implements SettingNames {
+        Map<String, Object> given) {
     /** A number that the application chooses by the log that it runs on. */
     public static final long AUTOMATIC = -1;
 
@@ -95,42 +95,13 @@ public record AppConfig(
         given = Map.copyOf(given);
     }
 
-    /** As {@link #parse(Properties)}. */
-    public AppConfig(Map<?, ?> settings) {
-        this(StreamsSettings.of(settings).config());
-    }
-
-    private AppConfig(AppConfig of) {
-        this(
-                of.applicationId,
-                of.stateDir,
-                of.store,
-                of.guarantee,
-                of.commitIntervalMs,
-                of.idleCommitIntervalMs,
-                of.maxCacheBytes,
-                of.maxCommitBytes,
-                of.stateMemoryBytes,
-                of.stateFlushIntervalMs,
-                of.offsetReset,
-                of.exchange,
-                of.purgeIntervalMs,
-                of.handlers,
-                of.standbyReplicas,
-                of.threads,
-                of.defaultKeySerde,
-                of.defaultValueSerde,
-                of.defaultTimestampExtractor,
-                of.given);
-    }
-
     private static void atLeast(String key, long least, long found) {
         if (found < least) {
             throw new IllegalArgumentException(key + "=" + found + ": expected at least " + least);
         }
     }
 
-    /** The defaults; stores lie in a directory of the temporary one until {@link #withStateDir} says where. */
+    /** Returns the default settings. Stores are in the temporary directory until {@link #withStateDir} is called. */
     public static AppConfig of(String applicationId) {
         return new AppConfig(
                 applicationId,
@@ -155,86 +126,48 @@ public record AppConfig(
                 Map.of());
     }
 
-    /** By property names, as a file or {@code --set} has them; an unknown one is refused with the nearest known one. */
+    /** Parses settings. A name that looks like a misspelled setting is rejected. */
     public static AppConfig parse(Map<String, String> settings) {
         return new StreamsSettings(settings).config();
     }
 
-    /** As {@link #parse(Map)}; values may also be numbers, classes, and for the default serdes the serdes themselves. */
+    /** Parses settings whose values may also be numbers, classes and serdes. */
     public static AppConfig parse(Properties settings) {
         return StreamsSettings.of(settings).config();
     }
 
-    /** A setting of consumers, for Kafka's clients: {@code properties.put(AppConfig.consumerPrefix("max.poll.records"), 100)}. */
-    public static String consumerPrefix(String consumerProp) {
-        return CONSUMER_PREFIX + consumerProp;
-    }
-
-    /** A setting of the consumers that read what is processed. */
-    public static String mainConsumerPrefix(String consumerProp) {
-        return MAIN_CONSUMER_PREFIX + consumerProp;
-    }
-
-    /** A setting of the consumers that restore stores. */
-    public static String restoreConsumerPrefix(String consumerProp) {
-        return RESTORE_CONSUMER_PREFIX + consumerProp;
-    }
-
-    /** A setting of the consumer that fills global stores. */
-    public static String globalConsumerPrefix(String consumerProp) {
-        return GLOBAL_CONSUMER_PREFIX + consumerProp;
-    }
-
-    /** A tag of this instance; tags have no meaning here. */
-    public static String clientTagPrefix(String clientTagKey) {
-        return CLIENT_TAG_PREFIX + clientTagKey;
-    }
-
-    /** A setting of producers. */
-    public static String producerPrefix(String producerProp) {
-        return PRODUCER_PREFIX + producerProp;
-    }
-
-    /** A setting of the client that makes topics. */
-    public static String adminClientPrefix(String adminClientProp) {
-        return ADMIN_CLIENT_PREFIX + adminClientProp;
-    }
-
-    /** A setting of the topics that the application makes: {@code properties.put(AppConfig.topicPrefix("segment.bytes"), 1 << 24)}. */
-    public static String topicPrefix(String topicProp) {
-        return TOPIC_PREFIX + topicProp;
-    }
-
-    /** {@code application.server}: where other instances send those who ask for what is here, {@code host:port}; empty: nowhere. */
+    /** Returns {@code application.server}, or an empty text if it is not set. */
     public String applicationServer() {
-        return Objects.toString(given.get(APPLICATION_SERVER_CONFIG), "");
+        return Objects.toString(given.get(StreamsConfig.APPLICATION_SERVER_CONFIG), "");
     }
 
-    /** Settings of changelogs and repartition topics, by Kafka's names of topic settings. */
+    /** Returns the topic settings of changelogs and repartition topics. */
     public Map<String, String> topicSettings() {
         Map<String, String> settings = new HashMap<>();
         given.forEach((key, value) -> {
-            if (key.startsWith(TOPIC_PREFIX)) {
-                settings.put(key.substring(TOPIC_PREFIX.length()), value.toString());
+            if (key.startsWith(StreamsConfig.TOPIC_PREFIX)) {
+                settings.put(key.substring(StreamsConfig.TOPIC_PREFIX.length()), value.toString());
             }
         });
         return settings;
     }
 
+    /** Returns a copy with another {@code state.dir}. */
     public AppConfig withStateDir(Path directory) {
         return with(draft -> draft.stateDir = directory);
     }
 
+    /** Returns a copy with another {@code default.dsl.store}. */
     public AppConfig withStore(StoreKind kind) {
         return with(draft -> draft.store = kind);
     }
 
-    /** {@code processing.guarantee}: exactly once unless the application can bear to see records twice after a failure. */
+    /** Returns a copy with another {@code processing.guarantee}. */
     public AppConfig withGuarantee(ProcessingGuarantee chosen) {
         return with(draft -> draft.guarantee = chosen);
     }
 
-    /** {@code commit.interval.ms}, and that long when all input has been read, too. */
+    /** Returns a copy with another {@code commit.interval.ms}, which also applies when all input has been read. */
     public AppConfig withCommitIntervalMs(long intervalMs) {
         return with(draft -> {
             draft.commitIntervalMs = intervalMs;
@@ -242,58 +175,62 @@ public record AppConfig(
         });
     }
 
-    /** {@code commit.idle.interval.ms}: 0 commits as soon as all input has been read and the commit before is durable. */
+    /** Returns a copy with another {@code commit.idle.interval.ms}. */
     public AppConfig withIdleCommitIntervalMs(long intervalMs) {
         return with(draft -> draft.idleCommitIntervalMs = intervalMs);
     }
 
+    /** Returns a copy with another {@code statestore.cache.max.bytes}. */
     public AppConfig withMaxCacheBytes(long bytes) {
         return with(draft -> draft.maxCacheBytes = bytes);
     }
 
+    /** Returns a copy with another {@code commit.max.bytes}. */
     public AppConfig withMaxCommitBytes(long bytes) {
         return with(draft -> draft.maxCommitBytes = bytes);
     }
 
+    /** Returns a copy with another {@code state.memory}. */
     public AppConfig withStateMemoryBytes(long bytes) {
         return with(draft -> draft.stateMemoryBytes = bytes);
     }
 
+    /** Returns a copy with another {@code state.flush.interval.ms}. */
     public AppConfig withStateFlushIntervalMs(long intervalMs) {
         return with(draft -> draft.stateFlushIntervalMs = intervalMs);
     }
 
+    /** Returns a copy with another {@code auto.offset.reset}. */
     public AppConfig withOffsetReset(OffsetReset reset) {
         return with(draft -> draft.offsetReset = reset);
     }
 
-    /** {@code exchange}: fixed for an application; see {@link Exchange}. */
+    /** Returns a copy with another {@code exchange}. */
     public AppConfig withExchange(Exchange chosen) {
         return with(draft -> draft.exchange = chosen);
     }
 
+    /** Returns a copy with another {@code repartition.purge.interval.ms}. */
     public AppConfig withPurgeIntervalMs(long intervalMs) {
         return with(draft -> draft.purgeIntervalMs = intervalMs);
     }
 
-    /** {@code num.standby.replicas}: who takes over after a kill has only the last records to replay. */
+    /** Returns a copy with another {@code num.standby.replicas}. */
     public AppConfig withStandbyReplicas(int count) {
         return with(draft -> draft.standbyReplicas = count);
     }
 
+    /** Returns a copy with another {@code num.stream.threads}. */
     public AppConfig withThreads(int count) {
         return with(draft -> draft.threads = count);
     }
 
-    /**
-     * What becomes of records that cannot be read, worked on or written:
-     * {@code config.withHandlers(config.handlers().withProcessing(new LogAndContinueProcessingExceptionHandler()).withDeadLetterTopic("dead"))}.
-     */
+    /** Returns a copy with other exception handlers. */
     public AppConfig withHandlers(ExceptionHandlers chosen) {
         return with(draft -> draft.handlers = chosen);
     }
 
-    /** {@code default.key.serde} and {@code default.value.serde}: for where the topology names none. */
+    /** Returns a copy with other default serdes. All threads share these instances. */
     public AppConfig withDefaultSerdes(Serde<?> key, Serde<?> value) {
         return with(draft -> {
             draft.defaultKeySerde = key;
@@ -301,7 +238,7 @@ public record AppConfig(
         });
     }
 
-    /** {@code default.timestamp.extractor}: for topics that are read without one. */
+    /** Returns a copy with another {@code default.timestamp.extractor}. */
     public AppConfig withDefaultTimestampExtractor(TimestampExtractor extractor) {
         return with(draft -> draft.defaultTimestampExtractor = extractor);
     }
@@ -383,13 +320,14 @@ public record AppConfig(
         }
     }
 
-    /** Chosen, where that is left to the log. */
+    /** Returns {@code commit.idle.interval.ms}. If it is {@link #AUTOMATIC}, the log chooses it. */
     public long idleCommitIntervalMs(LogClient logClient) {
         return idleCommitIntervalMs == AUTOMATIC
                 ? logClient.idleCommitIntervalMs(guarantee, commitIntervalMs)
                 : idleCommitIntervalMs;
     }
 
+    /** Returns the default serdes and the given settings, for the engine. */
     public DefaultSerdes serdes() {
         return new DefaultSerdes(defaultKeySerde, defaultValueSerde, given);
     }

@@ -3,23 +3,14 @@ package io.splashdam.streams;
 import io.splashdam.engine.topology.ProcessorTopology;
 
 /**
- * A topology that {@code splashdam run --app CLASS} starts. The class needs a public constructor without parameters. One that needs no
- * settings can do without this interface: a {@code public static ProcessorTopology topology()} is enough.
- *
- * <pre>{@code
- * public final class Pages implements Application {
- *     public ProcessorTopology topology(AppConfig config) {
- *         StreamsBuilder builder = new StreamsBuilder();
- *         builder.stream("visits", Consumed.with(Serdes.String(), Serdes.String())).groupByKey().count().toStream().to("pages");
- *         return builder.build();
- *     }
- * }
- * }</pre>
+ * Provides the topology that {@code splashdam run --app CLASS} starts. The class needs a public constructor without
+ * parameters. A class with a method {@code public static Topology topology()} need not implement this interface.
  */
 public interface Application {
+    /** Returns the topology. */
     ProcessorTopology topology(AppConfig config);
 
-    /** The settings, as {@code --set} gave them; here serdes can be added. */
+    /** Returns the settings to use. The argument contains those of the command line. */
     default AppConfig configure(AppConfig config) {
         return config;
     }

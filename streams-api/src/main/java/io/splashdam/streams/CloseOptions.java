@@ -1,37 +1,57 @@
 package io.splashdam.streams;
 
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How an application ends: {@code CloseOptions.timeout(Duration.ofSeconds(10)).withGroupMembershipOperation(REMAIN_IN_GROUP)}.
+ * Specifies how an application is closed: {@code
+ * CloseOptions.timeout(Duration.ofSeconds(10)).withGroupMembershipOperation(REMAIN_IN_GROUP)}.
  *
- * @param timeout how long the caller waits for the end
+ * <p>Not thread-safe. The methods that begin with {@code with} change this object and return it.
  */
-public record CloseOptions(Duration timeout, GroupMembershipOperation operation) {
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+public class CloseOptions {
+    protected GroupMembershipOperation operation = GroupMembershipOperation.DEFAULT;
+    protected Optional<Duration> timeout = Optional.empty();
 
-    /** What becomes of the instance's part in the group. */
+    /** Specifies whether the instance leaves its group. */
     public enum GroupMembershipOperation {
-        /** Others get its tasks at once. */
+        /** Has the same effect as {@link #LEAVE_GROUP}. */
+        DEFAULT,
+        /** The other instances take over its tasks at once. */
         LEAVE_GROUP,
-
-        /** Its tasks wait for it until {@code session.timeout.ms} is over: for a restart. */
+        /** Its tasks wait for a restart until {@code session.timeout.ms} has expired. */
         REMAIN_IN_GROUP
     }
 
-    public static CloseOptions timeout(Duration timeout) {
-        return new CloseOptions(timeout, GroupMembershipOperation.LEAVE_GROUP);
+    private CloseOptions() {}
+
+    /** Creates a copy. */
+    protected CloseOptions(CloseOptions other) {
+        operation = other.operation;
+        timeout = other.timeout;
     }
 
+    /** Specifies how long the caller waits. */
+    public static CloseOptions timeout(@Nullable Duration timeout) {
+        return new CloseOptions().withTimeout(timeout);
+    }
+
+    /** Specifies whether the instance leaves its group. */
     public static CloseOptions groupMembershipOperation(GroupMembershipOperation operation) {
-        return new CloseOptions(DEFAULT_TIMEOUT, operation);
+        return new CloseOptions().withGroupMembershipOperation(operation);
     }
 
-    public CloseOptions withTimeout(Duration chosen) {
-        return new CloseOptions(chosen, operation);
+    /** Sets how long the caller waits. Null means 30 seconds. */
+    public CloseOptions withTimeout(@Nullable Duration timeout) {
+        this.timeout = Optional.ofNullable(timeout);
+        return this;
     }
 
-    public CloseOptions withGroupMembershipOperation(GroupMembershipOperation chosen) {
-        return new CloseOptions(timeout, chosen);
+    /** Sets whether the instance leaves its group. */
+    public CloseOptions withGroupMembershipOperation(GroupMembershipOperation operation) {
+        this.operation = Objects.requireNonNull(operation, "operation cannot be null");
+        return this;
     }
 }

@@ -1,12 +1,15 @@
 package io.splashdam.streams;
 
+import io.splashdam.engine.app.Artifact;
+import io.splashdam.engine.app.HandlerSettings;
 import io.splashdam.engine.app.Instances;
 import io.splashdam.engine.app.StoreQueries;
+import io.splashdam.engine.app.StreamsSettings;
+import io.splashdam.engine.kafka.KafkaClients;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.task.PartitionHash;
-import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SubTopology;
-import io.splashdam.state.serde.Serializer;
+import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
 import io.splashdam.streams.errors.StreamsRebalancingException;
@@ -14,6 +17,7 @@ import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.time.Duration;
 import java.util.Collection;
@@ -23,125 +27,244 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Configurable;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An application on a cluster that speaks Kafka's protocol, under the name and with the properties that programs for Kafka Streams have:
- * {@code new KafkaStreams(topology, properties)}. What it does is {@link StreamsApp}'s; needs Kafka's clients on the class path.
+ * Runs a topology on a cluster of Apache Kafka or Splashdam: {@code new KafkaStreams(topology, properties).start()}.
+ * {@link StreamsApp} can also run one on an embedded broker.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
-public final class KafkaStreams implements AutoCloseable {
+public class KafkaStreams implements AutoCloseable {
     private static final Duration FOREVER = Duration.ofDays(1);
 
+    private final KafkaClients clients;
     private final StreamsApp app;
 
-    /** What an application is doing, with Kafka Streams' questions; {@link io.splashdam.streams.State} says the same. */
+    /** Describes the lifecycle of an application. */
     public enum State {
+        /** It has not been started. */
         CREATED,
+        /** Tasks are being assigned, or their stores restored. */
         REBALANCING,
+        /** It is processing records. */
         RUNNING,
+        /** It is being closed. */
         PENDING_SHUTDOWN,
+        /** It has been closed. */
         NOT_RUNNING,
+        /** It is stopping after an error. Only the listener sees this state, directly before {@link #ERROR}. */
+        PENDING_ERROR,
+        /** It has stopped after an error. */
         ERROR;
 
         static State of(io.splashdam.streams.State state) {
             return valueOf(state.name());
         }
 
+        /** Returns true before the start. */
         public boolean hasNotStarted() {
             return this == CREATED;
         }
 
+        /** Returns true between the start and the shutdown. */
         public boolean isRunningOrRebalancing() {
             return this == RUNNING || this == REBALANCING;
         }
 
+        /** Returns true during the shutdown. */
         public boolean isShuttingDown() {
-            return this == PENDING_SHUTDOWN;
+            return this == PENDING_SHUTDOWN || this == PENDING_ERROR;
         }
 
+        /** Returns true after the shutdown. */
         public boolean hasCompletedShutdown() {
             return this == NOT_RUNNING || this == ERROR;
         }
 
+        /** Returns true during and after the shutdown. */
         public boolean hasStartedOrFinishedShuttingDown() {
             return isShuttingDown() || hasCompletedShutdown();
         }
     }
 
-    /** Hears changes of the state, on the thread that makes them. */
+    /** Is notified of changes of the state. */
     @FunctionalInterface
     public interface StateListener {
+        /** Called by the thread that has changed the state. It must not block. */
         void onChange(State newState, State oldState);
     }
 
     /**
-     * @param properties {@code bootstrap.servers}, settings of the application ({@link AppConfig}), and of Kafka's clients
-     * @throws IllegalArgumentException for a setting that is missing, wrong or unknown
+     * Specifies how an application is closed.
+     *
+     * @deprecated Use {@link io.splashdam.streams.CloseOptions}.
      */
-    public KafkaStreams(ProcessorTopology topology, Properties properties) {
-        this(topology, AppConfig.parse(properties));
-    }
+    @Deprecated
+    public static class CloseOptions {
+        private Duration timeout = FOREVER;
+        private boolean leaveGroup;
 
-    /** The same with settings that have been read already. */
-    public KafkaStreams(ProcessorTopology topology, AppConfig config) {
-        Map<String, Object> clients = new HashMap<>(config.given());
-        clients.keySet().removeIf(key -> !KafkaCluster.isSetting(key));
-        Object bootstrap = clients.remove(AppConfig.BOOTSTRAP_SERVERS_CONFIG);
-        if (bootstrap == null) {
-            throw new IllegalArgumentException("bootstrap.servers is missing: expected host:port of a broker");
+        /** Sets how long the caller waits. */
+        public CloseOptions timeout(Duration timeout) {
+            this.timeout = timeout;
+            return this;
         }
-        app = new StreamsApp(topology, config, KafkaCluster.at(bootstrap.toString(), clients));
+
+        /** Sets whether the instance leaves its group. By default, it does not. */
+        public CloseOptions leaveGroup(boolean leaveGroup) {
+            this.leaveGroup = leaveGroup;
+            return this;
+        }
     }
 
-    /** See {@link StreamsApp#start}. */
+    /**
+     * Creates an application.
+     *
+     * @param properties {@code bootstrap.servers}, the settings of {@link AppConfig}, and those of Kafka's clients
+     * @throws ConfigException if a setting is missing or invalid
+     */
+    public KafkaStreams(Topology topology, Properties properties) {
+        this(topology, parse(properties), null);
+    }
+
+    /** Creates an application whose clients come from a supplier. */
+    public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier) {
+        this(topology, parse(properties), clientSupplier);
+    }
+
+    /** Creates an application from parsed settings. */
+    public KafkaStreams(Topology topology, StreamsConfig config) {
+        this(topology, parse(config.originals()), null);
+    }
+
+    /** Creates an application from parsed settings. Its clients come from a supplier. */
+    public KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clientSupplier) {
+        this(topology, parse(config.originals()), clientSupplier);
+    }
+
+    /** Creates an application from Splashdam's form of the settings. Kafka Streams does not have this constructor. */
+    public KafkaStreams(Topology topology, AppConfig config) {
+        this(topology, config, null);
+    }
+
+    private KafkaStreams(Topology topology, AppConfig config, @Nullable KafkaClientSupplier clientSupplier) {
+        Artifact.checkClassPath();
+        Map<String, Object> settings = new HashMap<>(config.given());
+        settings.keySet().removeIf(key -> !KafkaCluster.isSetting(key));
+        Object bootstrap = settings.remove(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
+        if (bootstrap == null) {
+            throw new ConfigException("bootstrap.servers is missing: expected host:port of a broker");
+        }
+        String servers = bootstrap instanceof Collection<?> list
+                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : bootstrap.toString();
+        clients = new KafkaClients(clientSupplier != null ? clientSupplier : configuredSupplier(config.given()));
+        app = new StreamsApp(topology, config, KafkaCluster.at(servers, settings, clients));
+    }
+
+    private static AppConfig parse(Map<?, ?> settings) {
+        try {
+            return StreamsSettings.of(settings).config();
+        } catch (IllegalArgumentException e) {
+            ConfigException invalid = new ConfigException(e.getMessage());
+            invalid.initCause(e);
+            throw invalid;
+        }
+    }
+
+    private static KafkaClientSupplier configuredSupplier(Map<String, Object> settings) {
+        String key = StreamsConfig.DEFAULT_CLIENT_SUPPLIER_CONFIG;
+        Object chosen = settings.getOrDefault(key, DefaultKafkaClientSupplier.class);
+        KafkaClientSupplier supplier = HandlerSettings.instantiate(
+                key, chosen instanceof Class<?> type ? type.getName() : chosen.toString(), KafkaClientSupplier.class);
+        if (supplier instanceof Configurable configurable) {
+            configurable.configure(settings);
+        }
+        return supplier;
+    }
+
+    /**
+     * Returns the metrics of the consumers, producers and admin clients that are open now. The metrics of Kafka
+     * Streams' threads, tasks and stores do not exist.
+     */
+    public Map<MetricName, ? extends Metric> metrics() {
+        return clients.metrics();
+    }
+
+    /**
+     * Starts the stream threads, and returns while stores may still be restored.
+     *
+     * @throws io.splashdam.streams.errors.StreamsException if a topic or a serde is missing, or another instance uses the state directory
+     * @throws IllegalStateException if it has been started before
+     */
     public void start() {
         app.start();
     }
 
-    /** Before {@link #start}. */
-    public void setStateListener(StateListener listener) {
-        app.setStateListener((newState, oldState) -> listener.onChange(State.of(newState), State.of(oldState)));
+    /** Sets the listener for changes of the state, or none for null. Must be called before {@link #start}. */
+    public void setStateListener(@Nullable StateListener listener) {
+        app.setStateListener((newState, oldState) -> {
+            if (listener == null) {
+                return;
+            }
+            if (newState == io.splashdam.streams.State.ERROR) {
+                listener.onChange(State.PENDING_ERROR, State.of(oldState));
+                listener.onChange(State.ERROR, State.PENDING_ERROR);
+            } else {
+                listener.onChange(State.of(newState), State.of(oldState));
+            }
+        });
     }
 
-    /** Before {@link #start}. */
-    public void setGlobalStateRestoreListener(StateRestoreListener listener) {
-        app.setGlobalStateRestoreListener(listener);
+    /** Sets the listener for the restoration of stores, or none for null. Must be called before {@link #start}. */
+    public void setGlobalStateRestoreListener(@Nullable StateRestoreListener listener) {
+        app.setGlobalStateRestoreListener(listener != null ? listener : new StateRestoreListener() {});
     }
 
-    /** Before {@link #start}; see {@link StreamsApp#setUncaughtExceptionHandler}. */
+    /** Sets the handler that decides whether a failed thread is replaced. Must be called before {@link #start}. */
     public void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
         app.setUncaughtExceptionHandler(handler);
     }
 
-    /** See {@link StreamsApp#pause}. */
+    /** Commits and stops processing. Stores can still be queried, and the state does not change. */
     public void pause() {
         app.pause();
     }
 
-    /** See {@link StreamsApp#resume}. */
+    /** Continues processing after {@link #pause}. */
     public void resume() {
         app.resume();
     }
 
+    /** Returns true if processing is paused. */
     public boolean isPaused() {
         return app.isPaused();
     }
 
+    /** Returns the current state. */
     public State state() {
         return State.of(app.state());
     }
 
-    /** See {@link StreamsApp#store}. */
+    /** Returns a key-value store for queries; see {@link StreamsApp#store}. Kafka Streams does not have this method. */
     public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
         return app.store(name);
     }
 
     /**
-     * A store, to be asked for what this instance has of it: {@code streams.store(fromNameAndType("counts", QueryableStoreTypes.keyValueStore()))}.
+     * Returns a read-only view of the partitions of a store that this instance has.
      *
-     * @throws InvalidStateStoreException while stores are being restored ({@link StreamsRebalancingException}: ask again), before the start, and
-     *     when there is no such store
+     * @throws InvalidStateStoreException if the application has not been started, stores are being restored, or there
+     *     is no such store
      */
     public <T> T store(StoreQueryParameters<T> storeQueryParameters) {
         State now = expectStarted();
@@ -163,31 +286,43 @@ public final class KafkaStreams implements AutoCloseable {
         return now;
     }
 
-    /** The instances of the application that say where they can be asked ({@code application.server}), and what they have. */
+    /** Returns the instances that have an {@code application.server}, with their tasks. */
     public Collection<StreamsMetadata> metadataForAllStreamsClients() {
         expectStarted();
         return app.running().instances().all();
     }
 
-    /** Those that run a part of the store. */
+    /** Returns the instances that have an active partition of a store. */
     public Collection<StreamsMetadata> streamsMetadataForStore(String storeName) {
         expectStarted();
         return app.running().instances().having(storeName);
     }
 
-    /** Who has a key, which may be another instance; {@link KeyQueryMetadata#NOT_AVAILABLE} when there is no such store. */
+    /** Returns the instances that have a key, or {@link KeyQueryMetadata#NOT_AVAILABLE} if there is no such store. */
     public <K> KeyQueryMetadata queryMetadataForKey(String storeName, K key, Serializer<K> keySerializer) {
-        byte[] bytes = keySerializer.serialize("", key);
+        return queryMetadataForKey(storeName, key, new RecordHeaders(), keySerializer);
+    }
+
+    /** Returns the instances that have a key whose serializer uses headers. */
+    public <K> KeyQueryMetadata queryMetadataForKey(
+            String storeName, K key, Headers headers, Serializer<K> keySerializer) {
+        byte[] bytes = keySerializer.serialize(app.topology().storeTopic(app.applicationId(), storeName), headers, key);
         return metadataForKey(storeName, count -> PartitionHash.partition(bytes, 0, bytes.length, count));
     }
 
-    /** The same for a store whose records a partitioner has dealt out. */
+    /** Returns the instances that have a key, or {@link KeyQueryMetadata#NOT_AVAILABLE} if there is no such store. */
     public <K> KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, StreamPartitioner<? super K, ?> partitioner) {
+        return queryMetadataForKey(storeName, key, new RecordHeaders(), partitioner);
+    }
+
+    /** Returns the instances that have a key whose partitioner uses headers. */
+    public <K> KeyQueryMetadata queryMetadataForKey(
+            String storeName, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
         return metadataForKey(
                 storeName,
                 count -> partitioner
-                        .partitions("", key, null, count)
+                        .partitions("", key, null, headers, count)
                         .flatMap(chosen -> chosen.stream().findFirst())
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "The partitioner chooses no partition for the key " + key + " of store " + storeName)));
@@ -202,29 +337,41 @@ public final class KafkaStreams implements AutoCloseable {
                 : instances.of(new TaskId(part.id(), partition.applyAsInt(instances.partitions(part))));
     }
 
-    /** What the threads of this instance have, and how far they are. */
+    /** Returns the threads of this instance with their tasks. */
     public Set<ThreadMetadata> metadataForLocalThreads() {
         expectStarted();
         return app.running().threadMetadata();
     }
 
-    /** By store and partition: how far the stores of this instance are behind their changelogs, standbys and those being restored too. */
+    /**
+     * Returns the lag of each store of this instance, by name and partition. It includes standbys and stores that are
+     * being restored.
+     */
     public Map<String, Map<Integer, LagInfo>> allLocalStorePartitionLags() {
         expectStarted();
         return app.running().lags();
     }
 
-    /** See {@link StreamsApp#addStreamThread}. */
+    /**
+     * Starts another stream thread and returns its name. Returns nothing if the application does not run, or has
+     * {@code exchange=local}.
+     */
     public Optional<String> addStreamThread() {
         return app.addStreamThread();
     }
 
-    /** See {@link StreamsApp#removeStreamThread}. Not from a stream thread. */
+    /**
+     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one, or has not ended in
+     * time. Must not be called by a stream thread.
+     */
     public Optional<String> removeStreamThread() {
         return removeStreamThread(FOREVER);
     }
 
-    /** As {@link #removeStreamThread()}; waits no longer than that. */
+    /**
+     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one, or has not ended in
+     * time. Must not be called by a stream thread.
+     */
     public Optional<String> removeStreamThread(Duration timeout) {
         try {
             return app.removeStreamThread(timeout);
@@ -234,28 +381,46 @@ public final class KafkaStreams implements AutoCloseable {
         }
     }
 
-    /** See {@link StreamsApp#cleanUp}. */
+    /**
+     * Deletes the local stores, which are restored at the next start.
+     *
+     * @throws IllegalStateException if the application is running
+     */
     public void cleanUp() {
         app.cleanUp();
     }
 
-    /** See {@link StreamsApp#close()}. */
+    /** Commits, stops all threads, and waits up to 30 seconds for them. */
     @Override
     public void close() {
         app.close();
     }
 
-    /** See {@link StreamsApp#close(Duration)}. */
+    /** Commits and stops all threads. Returns false if they have not ended in time. */
     public boolean close(Duration timeout) {
         return app.close(timeout);
     }
 
-    /** As {@link #close(Duration)}; for a restart, the instance's tasks may wait for it. */
+    /**
+     * Closes the application with the older form of the options.
+     *
+     * @deprecated Use {@link #close(io.splashdam.streams.CloseOptions)}.
+     */
+    @Deprecated
     public boolean close(CloseOptions options) {
+        return close(io.splashdam.streams.CloseOptions.timeout(options.timeout)
+                .withGroupMembershipOperation(
+                        options.leaveGroup
+                                ? GroupMembershipOperation.LEAVE_GROUP
+                                : GroupMembershipOperation.REMAIN_IN_GROUP));
+    }
+
+    /** Closes the application like {@link #close(Duration)}. The options can keep its tasks reserved for a restart. */
+    public boolean close(io.splashdam.streams.CloseOptions options) {
         return app.close(options);
     }
 
-    /** The application itself, with everything that it can do. */
+    /** Returns the application, which has further methods. Kafka Streams does not have this method. */
     public StreamsApp app() {
         return app;
     }

@@ -1,29 +1,26 @@
 package io.splashdam.streams;
 
-/** What an application is doing; Kafka Streams' names. */
+/** Describes the lifecycle of a {@link StreamsApp}. */
 public enum State {
-    /** Made, not started. */
+    /** It has not been started. */
     CREATED,
-
-    /** Building tasks and restoring stores. */
+    /** Tasks are being assigned, or their stores restored. */
     REBALANCING,
-
-    /** Processing. */
+    /** It is processing records. */
     RUNNING,
-
-    /** Told to stop: committing, letting go. */
+    /** It is being closed. */
     PENDING_SHUTDOWN,
-
-    /** Stopped cleanly. */
+    /** It has been closed. */
     NOT_RUNNING,
-
-    /** A thread has failed; nothing is processed any more. */
+    /** It has stopped after an error. */
     ERROR;
 
+    /** Returns true after the shutdown. */
     public boolean hasEnded() {
         return this == NOT_RUNNING || this == ERROR;
     }
 
+    /** Returns true between the start and the shutdown. */
     public boolean isRunningOrRebalancing() {
         return this == RUNNING || this == REBALANCING;
     }

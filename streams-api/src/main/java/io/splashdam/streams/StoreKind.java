@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-/** Where stores rest; {@code default.dsl.store}. */
+/** Specifies where the stores of an application are kept: the values of {@code default.dsl.store}. */
 public enum StoreKind {
     /** On disk: state may be larger than memory, and a restart replays only the tail. */
     ROCKSDB,

@@ -12,11 +12,12 @@ import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.runtime.StreamThread;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StateException;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A topology that runs.
+ * Runs a topology on an embedded broker or a cluster. Kafka Streams does not have this class.
  *
  * <pre>{@code
  * try (StreamsApp app = new StreamsApp(topology, AppConfig.of("word-count"), Embedded.on(splashdam))) {
@@ -44,12 +46,11 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>Outputs, changelogs and input offsets of each commit are written together or not at all; after a kill an application goes on
- * where its last commit stood. If the user's code throws, the application stops in {@link State#ERROR} and {@link #failure} says
- * at which record.
+ * <p>The outputs, changelogs and input offsets of a commit are written atomically. After a crash, the application
+ * continues from its last commit. If the user's code throws an exception, it stops in {@link State#ERROR}, and
+ * {@link #failure} names the record.
  *
- * <p>Any thread. The fields are guarded by this object's lock, since several threads start, stop and fail it; nothing that waits
- * is done under it.
+ * <p>Thread-safe. The lock of this object guards its fields, because several threads start, stop and fail it.
  */
 public final class StreamsApp implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StreamsApp.class);
@@ -71,12 +72,13 @@ public final class StreamsApp implements AutoCloseable {
     private int starting;
     private int alive;
 
-    /** Hears changes of an application's state, on the thread that makes them. */
+    /** Is notified of changes of the state, on the thread that makes them. */
     @FunctionalInterface
     public interface StateListener {
         void onChange(State newState, State oldState);
     }
 
+    /** Creates an application that runs a topology on a log, for example on {@code Embedded.on(splashdam)}. */
     public StreamsApp(ProcessorTopology topology, AppConfig config, LogClient logClient) {
         this.topology = topology.snapshot();
         this.config = config;
@@ -84,33 +86,36 @@ public final class StreamsApp implements AutoCloseable {
         this.server = config.applicationServer();
     }
 
-    /** Before {@link #start}. */
+    /** Sets the listener for changes of the state. Must be called before {@link #start}. */
     public synchronized void setStateListener(StateListener newListener) {
         expectCreated();
         listener = newListener;
     }
 
-    /** Before {@link #start}: is told why the application stopped, beside the log, on its stream thread; it must not wait for the end. */
+    /**
+     * Sets a handler for the exception that stops the application. It runs on the stream thread, and must not wait
+     * for the end. Must be called before {@link #start}.
+     */
     public synchronized void setFailureHandler(Consumer<Throwable> handler) {
         expectCreated();
         failureHandler = handler;
     }
 
     /**
-     * Before {@link #start}: decides whether a thread that has failed is replaced. Not asked when the log cannot be used any longer, or
-     * another instance has taken over.
+     * Sets the handler that decides whether a failed thread is replaced. It is not called if the log is no longer
+     * usable, or another instance has taken over. Must be called before {@link #start}.
      */
     public synchronized void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
         expectCreated();
         uncaughtHandler = handler;
     }
 
-    /** Lets it commit and rest; its stores can be asked meanwhile. As in Kafka Streams the state stays what it is; any time. */
+    /** Commits and stops processing. Stores can still be queried, and the state does not change. */
     public synchronized void pause() {
         pause(true);
     }
 
-    /** Ends a {@link #pause}. */
+    /** Continues processing after {@link #pause}. */
     public synchronized void resume() {
         pause(false);
     }
@@ -123,19 +128,20 @@ public final class StreamsApp implements AutoCloseable {
         }
     }
 
+    /** Returns true if processing is paused. */
     public synchronized boolean isPaused() {
         return isPaused;
     }
 
-    /** Before {@link #start}: hears how the stores catch up. */
+    /** Sets the listener for the restoration of stores. Must be called before {@link #start}. */
     public synchronized void setGlobalStateRestoreListener(StateRestoreListener newListener) {
         expectCreated();
         restoreListener = newListener;
     }
 
     /**
-     * Before {@link #start}: where the stores in this process can be asked, {@code host:port}, unless {@code application.server} says it.
-     * Other instances of the application are told.
+     * Sets the {@code host:port} at which other instances can query this one, unless {@code application.server} is
+     * set. Must be called before {@link #start}.
      */
     public synchronized void advertise(String hostAndPort) {
         expectCreated();
@@ -149,10 +155,10 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Starts it; returns when its threads run, while stores may still be restored.
+     * Starts the stream threads, and returns while stores may still be restored.
      *
-     * @throws StartFailure when a topic is missing or another instance runs
-     * @throws io.splashdam.streams.errors.TopologyException when a serde is missing
+     * @throws StartFailure if a topic is missing or another instance is running
+     * @throws io.splashdam.streams.errors.TopologyException if a serde is missing
      */
     public synchronized void start() {
         expectCreated();
@@ -311,16 +317,17 @@ public final class StreamsApp implements AutoCloseable {
         listener.onChange(next, before);
     }
 
+    /** Returns the current state. */
     public synchronized State state() {
         return state;
     }
 
-    /** Why it is in {@link State#ERROR}. */
+    /** Returns the exception that has stopped the application, or null. */
     public synchronized @Nullable Throwable failure() {
         return failure;
     }
 
-    /** Waits until it is in {@code expected} or has ended; true when it is in {@code expected}. */
+    /** Waits until the application has the expected state or has ended. Returns true if it has the expected state. */
     public synchronized boolean await(State expected, Duration timeout) throws InterruptedException {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (state != expected && !state.hasEnded()) {
@@ -334,8 +341,8 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Waits until everything that is in its topics now has been processed and committed; true when it has. For programs that end, and for
-     * tests.
+     * Waits until all records that are in the source topics now have been processed and committed. Returns false on
+     * timeout, or if the application has ended.
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         ProcessorTopology resolved;
@@ -353,13 +360,13 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Closes all windows that hold records and hands on everything that waits for time to advance, as if the input had ended: results of
-     * {@code emitStrategy(onWindowClose())} and {@code suppress}, and records of left and outer joins that have met none. Each leaves once. For
-     * programs that end, after {@link #awaitCaughtUp}; only this instance's tasks are concerned.
+     * Closes all windows and forwards everything that waits for time to advance, as if the input had ended. This
+     * includes suppressed changes and the unmatched records of left and outer joins. It applies to the tasks of this
+     * instance, and should follow {@link #awaitCaughtUp}.
      *
-     * <p>What has been closed stays closed: records that come to these windows in a later run are late.
+     * <p>The windows remain closed, so that records for them are late in a later run.
      *
-     * @return true when everything has been handed on and committed within the time; else it goes on at the next call
+     * @return true if everything has been committed in time; otherwise the next call continues
      */
     public boolean endInput(Duration timeout) throws InterruptedException {
         AppThreads running;
@@ -391,8 +398,8 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Records that each task has left out since it began: too late for their window, without a key or value that an operator needs, or
-     * as an exception handler said; as Kafka Streams' {@code dropped-records-total}. Empty when it does not run.
+     * Returns the number of records that each task has dropped since it was created, like Kafka Streams' {@code
+     * dropped-records-total}. Empty if the application does not run.
      */
     public Map<String, Long> droppedRecords() {
         AppThreads asked;
@@ -402,7 +409,7 @@ public final class StreamsApp implements AutoCloseable {
         return asked == null ? Map.of() : asked.droppedRecords();
     }
 
-    /** Waits until it has ended, cleanly or not. */
+    /** Waits until the application has ended, and returns its final state. */
     public synchronized State awaitEnd() throws InterruptedException {
         while (!state.hasEnded()) {
             wait();
@@ -410,18 +417,21 @@ public final class StreamsApp implements AutoCloseable {
         return state;
     }
 
-    /** Commits, stops and lets go; waits for that up to 30 seconds. */
+    /** Commits, stops all threads, and waits up to 30 seconds for them. */
     @Override
     public void close() {
         close(CLOSE_TIMEOUT);
     }
 
-    /** Commits, stops and lets go. True when that was done within the time. Not from a stream thread. */
+    /**
+     * Commits and stops all threads. Returns false if they have not ended in time. Must not be called by a stream
+     * thread.
+     */
     public boolean close(Duration timeout) {
         return close(CloseOptions.timeout(timeout));
     }
 
-    /** The same; its tasks may wait for a restart. */
+    /** Closes the application like {@link #close(Duration)}. The options can keep its tasks reserved for a restart. */
     public boolean close(CloseOptions options) {
         AppThreads running;
         synchronized (this) {
@@ -436,19 +446,26 @@ public final class StreamsApp implements AutoCloseable {
             }
             running = started();
         }
-        if (options.operation() == CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP) {
+        // The conversion saturates; half of the range can be added to the current time.
+        long timeoutNs =
+                Math.min(Long.MAX_VALUE / 2, TimeUnit.NANOSECONDS.convert(options.timeout.orElse(CLOSE_TIMEOUT)));
+        if (options.operation == CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP) {
             running.threads().forEach(StreamThread::closeWithoutLeaving);
         }
         running.close();
         try {
-            return running.awaitEnd(System.nanoTime() + options.timeout().toNanos());
+            return running.awaitEnd(System.nanoTime() + timeoutNs);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    /** Deletes the stores on disk; they are restored at the next start. Only while the application does not run. */
+    /**
+     * Deletes the local stores, which are restored at the next start.
+     *
+     * @throws IllegalStateException if the application is running
+     */
     public synchronized void cleanUp() {
         if (state != State.CREATED && !state.hasEnded()) {
             throw new IllegalStateException("Expected an application that does not run, but it is " + state);
@@ -459,47 +476,54 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * A table of the topology, to be asked while the application runs: {@code app.store("counts")}.
+     * Returns a read-only view of a key-value store of the running application.
      *
-     * @throws IllegalArgumentException when there is no such store
+     * @throws IllegalArgumentException if there is no such store
      */
     @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
         AskedStore asked = asked(name);
-        return new QueryableStore<>(asked.owner(), (Serde<K>) asked.key(), (Serde<V>) asked.value());
+        return new QueryableStore<>(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
     }
 
-    /** A table of windows, to be asked while the application runs: {@code app.windowStore("per-minute")}; else as {@link #store}. */
+    /** Returns a read-only view of a window store, like {@link #store}. */
     @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public <K, V> ReadOnlyWindowStore<K, V> windowStore(String name) {
         AskedStore asked = asked(name);
         return WindowedQueries.windows(
-                asked.owner(), (Serde<K>) asked.key(), (Serde<V>) asked.value(), asked.windowSizeMs());
+                asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value(), asked.windowSizeMs());
     }
 
-    /** A table of sessions, to be asked while the application runs: {@code app.sessionStore("visits")}; else as {@link #store}. */
+    /** Returns a read-only view of a session store, like {@link #store}. */
     @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public <K, V> ReadOnlySessionStore<K, V> sessionStore(String name) {
         AskedStore asked = asked(name);
-        return WindowedQueries.sessions(asked.owner(), (Serde<K>) asked.key(), (Serde<V>) asked.value());
+        return WindowedQueries.sessions(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
     }
 
-    /** A store for those who do not know what it keeps; else as {@link #store}. */
+    /** Returns a store of any kind with its codecs, like {@link #store}. */
     public AskedStore asked(String name) {
         StoreSerdes chosen = topology.storeSerdes(name);
+        String topic = topology.storeTopic(config.applicationId(), name);
         return new AskedStore(
                 name,
                 owner(name),
-                config.serdes().key(name, chosen.key()),
-                config.serdes().value(name, chosen.value()),
+                Codecs.forStore(
+                        config.serdes().key(name, chosen.key() != null ? chosen.key() : config.defaultKeySerde()),
+                        topic),
+                Codecs.forStore(
+                        config.serdes()
+                                .value(name, chosen.value() != null ? chosen.value() : config.defaultValueSerde()),
+                        topic),
                 chosen.windowSizeMs());
     }
 
+    /** Returns the topology that the application runs. */
     public ProcessorTopology topology() {
         return topology;
     }
 
-    /** {@code application.id}. */
+    /** Returns the {@code application.id}. */
     public String applicationId() {
         return config.applicationId();
     }

@@ -1,9 +1,9 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.dsl.GlobalKTable;
+import io.splashdam.engine.dsl.DslGlobalTable;
+import io.splashdam.engine.dsl.DslStream;
 import io.splashdam.engine.dsl.Graph;
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.dsl.KTable;
+import io.splashdam.engine.dsl.MaterializedStores;
 import io.splashdam.engine.dsl.StoredTable;
 import io.splashdam.engine.dsl.UserChoices;
 import io.splashdam.engine.operator.OperatorFactory;
@@ -11,6 +11,7 @@ import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
 import io.splashdam.engine.processor.ProcessorOperator;
+import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.topology.ConnectorRef;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SourceNode;
@@ -18,9 +19,11 @@ import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.GlobalKTable;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
@@ -28,9 +31,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serde;
 
 /**
- * Begins a topology.
+ * Builds a topology with the operators of the DSL.
  *
  * <pre>{@code
  * StreamsBuilder builder = new StreamsBuilder();
@@ -43,22 +47,28 @@ import java.util.regex.Pattern;
  * Topology topology = builder.build();
  * }</pre>
  *
- * Owned by the thread that builds.
+ * <p>Not thread-safe. A call that makes the topology invalid throws a {@link TopologyException}.
  */
-public final class StreamsBuilder {
+public class StreamsBuilder {
     private final Graph graph = new Graph();
 
-    /** Reads a topic with the application's default serdes: {@code builder.stream("lines")}. */
+    /** Creates a builder. */
+    public StreamsBuilder() {}
+
+    /** Creates a builder. The settings that determine how the topology runs are those of the application. */
+    public StreamsBuilder(TopologyConfig config) {}
+
+    /** Reads a topic as a stream. It uses the application's default serdes. */
     public <K, V> KStream<K, V> stream(String topic) {
         return stream(List.of(topic));
     }
 
-    /** Reads a topic: {@code builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String()))}. */
+    /** Reads a topic as a stream. */
     public <K, V> KStream<K, V> stream(String topic, Consumed<K, V> consumed) {
         return stream(List.of(topic), consumed);
     }
 
-    /** Reads what a connector brings in: {@code builder.stream(Sources.of("lines", FileTail.of(path)), Consumed.with(…))}. */
+    /** Reads the records of a source connector. Kafka Streams does not have this method. */
     public <K, V> KStream<K, V> stream(ConnectorRef source, Consumed<K, V> consumed) {
         if (!source.isSource()) {
             throw new TopologyException(source.topic() + " is a sink, and gives nothing to read");
@@ -67,49 +77,62 @@ public final class StreamsBuilder {
         return stream(source.topic(), consumed);
     }
 
-    /** Reads several topics, without an order between them: {@code builder.stream(List.of("a", "b"))}. */
+    /**
+     * Reads several topics as one stream, without an order between them. If the same topics are read again, both
+     * streams share the source, with the serdes and the timestamp extractor of the first. It uses the application's
+     * default serdes.
+     */
     public <K, V> KStream<K, V> stream(Collection<String> topics) {
-        return stream(topics, Consumed.asUsual(null, null));
+        return stream(topics, Consumed.with(null, null));
     }
 
     /**
-     * Reads several topics, without an order between them. The same topics may be read again: that is one source, with the serdes and
-     * the extractor of the first.
-     *
-     * @throws io.splashdam.streams.errors.TopologyException when a topic is read again with others, or with another reset policy
+     * Reads several topics as one stream, without an order between them. If the same topics are read again, both
+     * streams share the source, with the serdes and the timestamp extractor of the first.
      */
     public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
         String name = graph.streamSource(topics, consumed);
-        return new KStream<>(graph, name, consumed.keySerde(), consumed.valueSerde(), false);
+        return new DslStream<>(graph, name, consumed.keySerde(), consumed.valueSerde(), false);
     }
 
-    /** Reads all topics whose names match: {@code builder.stream(Pattern.compile("orders-.*"))}. */
+    /**
+     * Reads the topics whose names match a pattern when the application starts. It uses the application's default
+     * serdes.
+     */
     public <K, V> KStream<K, V> stream(Pattern topicPattern) {
-        return stream(topicPattern, Consumed.asUsual(null, null));
+        return stream(topicPattern, Consumed.with(null, null));
     }
 
-    /** As {@link #stream(Pattern)}: {@code builder.stream(Pattern.compile("orders-.*"), Consumed.with(Serdes.String(), order))}. */
+    /** Reads the topics whose names match a pattern when the application starts. */
     public <K, V> KStream<K, V> stream(Pattern topicPattern, Consumed<K, V> consumed) {
         String name = graph.streamSource(topicPattern, consumed);
-        return new KStream<>(graph, name, consumed.keySerde(), consumed.valueSerde(), false);
+        return new DslStream<>(graph, name, consumed.keySerde(), consumed.valueSerde(), false);
     }
 
-    /** Reads a topic as a table, the last value per key, with the application's default serdes: {@code builder.table("users")}. */
+    /**
+     * Reads a topic as a table, which holds the latest value of each key. It uses the application's default serdes.
+     */
     public <K, V> KTable<K, V> table(String topic) {
-        return table(topic, Consumed.asUsual(null, null));
+        return table(topic, Consumed.with(null, null));
     }
 
-    /** As {@link #table(String)}: {@code builder.table("users", Consumed.with(Serdes.String(), users))}. */
+    /** Reads a topic as a table, which holds the latest value of each key. */
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed) {
         return table(topic, consumed, Materialized.with(consumed.keySerde(), consumed.valueSerde()));
     }
 
-    /** As {@link #table(String)}, in a store that can be asked by name: {@code builder.table("users", Materialized.as("users"))}. */
+    /**
+     * Reads a topic as a table, which holds the latest value of each key. It can be queried under the name of its
+     * store.
+     */
     public <K, V> KTable<K, V> table(String topic, Materialized<K, V, ?> materialized) {
-        return table(topic, Consumed.asUsual(materialized.keySerde(), materialized.valueSerde()), materialized);
+        return table(topic, Consumed.with(materialized.keySerde(), materialized.valueSerde()), materialized);
     }
 
-    /** As {@link #table(String, Materialized)}. */
+    /**
+     * Reads a topic as a table, which holds the latest value of each key. It can be queried under the name of its
+     * store.
+     */
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V, ?> materialized) {
         Serde<K> keys = consumed.keySerde() != null ? consumed.keySerde() : materialized.keySerde();
         Serde<V> values = consumed.valueSerde() != null ? consumed.valueSerde() : materialized.valueSerde();
@@ -128,29 +151,39 @@ public final class StreamsBuilder {
                 name, source, StoredTable.of(store, materialized, keys, values), materialized, keys, values);
     }
 
-    /** Reads a topic as a table of which the application holds all partitions: {@code builder.globalTable("cities")}. */
+    /**
+     * Reads a topic as a table of which every instance holds all partitions. It uses the application's default
+     * serdes.
+     */
     public <K, V> GlobalKTable<K, V> globalTable(String topic) {
-        return globalTable(topic, Consumed.asUsual(null, null));
+        return globalTable(topic, Consumed.with(null, null));
     }
 
-    /** As {@link #globalTable(String)}: {@code builder.globalTable("cities", Consumed.with(Serdes.String(), city))}. */
+    /** Reads a topic as a table of which every instance holds all partitions. */
     public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed) {
         return globalTable(topic, consumed, Materialized.with(consumed.keySerde(), consumed.valueSerde()));
     }
 
-    /** As {@link #globalTable(String)}, to be asked by name: {@code builder.globalTable("cities", Materialized.as("cities"))}. */
+    /**
+     * Reads a topic as a table of which every instance holds all partitions. It can be queried under the name of its
+     * store.
+     */
     public <K, V> GlobalKTable<K, V> globalTable(String topic, Materialized<K, V, ?> materialized) {
-        return globalTable(topic, Consumed.asUsual(materialized.keySerde(), materialized.valueSerde()), materialized);
+        return globalTable(topic, Consumed.with(materialized.keySerde(), materialized.valueSerde()), materialized);
     }
 
-    /** As {@link #globalTable(String, Materialized)}. */
+    /**
+     * Reads a topic as a table of which every instance holds all partitions. It can be queried under the name of its
+     * store.
+     */
     public <K, V> GlobalKTable<K, V> globalTable(
             String topic, Consumed<K, V> consumed, Materialized<K, V, ?> materialized) {
         if (materialized.shape().kind() == StoreShape.Kind.VERSIONED) {
             throw new TopologyException("A global table cannot have versions, but " + topic
                     + " is to be kept in a versioned store; take another store, or table()");
         }
-        materialized.withoutTtl(
+        MaterializedStores.withoutTtl(
+                materialized,
                 "the global table of " + topic,
                 "every instance would delete for itself: use table(), or write deletions to the topic");
         Serde<K> keys = consumed.keySerde() != null ? consumed.keySerde() : materialized.keySerde();
@@ -162,21 +195,20 @@ public final class StreamsBuilder {
                 new StoreSpec(store, ValueLayout.TIMESTAMPED, false),
                 new StoreSerdes(keys, values),
                 topic,
-                consumed.withSerdes(keys, values),
+                consumed.withKeySerde(keys).withValueSerde(values),
                 TableSource.of(new AggregateStore(store, keys, values, false), demand));
-        return new GlobalKTable<>(store, materialized.named() != null);
+        return new DslGlobalTable<>(store, materialized.named() != null);
     }
 
     /**
-     * Adds a store that a processor of the user's fills from all partitions of a topic, and that every processor may ask:
-     * {@code builder.addGlobalStore(Stores.keyValueStoreBuilder(…), "cities", Consumed.with(…), FillCities::new)}. The processor must
-     * not forward.
+     * Adds a global store, which every processor can read. The given processor fills it from all partitions of a
+     * topic, and must not forward records.
      */
     public <K, V> StreamsBuilder addGlobalStore(
             StoreBuilder<?> store, String topic, Consumed<K, V> consumed, ProcessorSupplier<K, V, ?, ?> supplier) {
         addGlobal(
-                store.withLoggingDisabled().spec(),
-                new StoreSerdes(store.keySerde(), store.valueSerde()),
+                BuiltInStoreBuilder.of(store).spec().withLogging(false),
+                BuiltInStoreBuilder.of(store).serdes(),
                 topic,
                 consumed,
                 ProcessorOperator.of(supplier));
@@ -209,21 +241,21 @@ public final class StreamsBuilder {
                         new ProcessorNode(name, List.of(source), operator, List.of(store.name())));
     }
 
-    /** Adds a store for processors, which name it: {@code builder.addStateStore(Stores.keyValueStoreBuilder(…))}. */
+    /** Adds a store, which processors can then be connected to by its name. */
     public StreamsBuilder addStateStore(StoreBuilder<?> store) {
         graph.addStore(store);
         return this;
     }
 
-    /** As {@link #build()}: what the settings can say about it ({@code topology.optimization}) needs no saying here. */
+    /** Returns the topology like {@link #build()}. The setting {@code topology.optimization} has no effect. */
     public Topology build(Properties settings) {
         return build();
     }
 
     /**
-     * What has been built, to which more may be added node by node.
+     * Returns the topology, to which further nodes can be added.
      *
-     * @throws io.splashdam.streams.errors.TopologyException when nothing is read
+     * @throws TopologyException if it has no source
      */
     public Topology build() {
         graph.builder().build();

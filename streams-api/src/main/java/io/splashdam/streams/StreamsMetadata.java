@@ -1,29 +1,34 @@
 package io.splashdam.streams;
 
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.streams.state.HostInfo;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
-/**
- * What an instance of an application has: see {@link KafkaStreams#streamsMetadataForStore}.
- *
- * @param hostInfo where it can be asked
- * @param stateStoreNames stores of which it runs a part
- * @param topicPartitions what it reads
- * @param standbyTopicPartitions what those read whose stores it follows
- * @param standbyStateStoreNames stores of which it follows a part
- */
-public record StreamsMetadata(
-        HostInfo hostInfo,
-        Set<String> stateStoreNames,
-        Set<TopicPartition> topicPartitions,
-        Set<TopicPartition> standbyTopicPartitions,
-        Set<String> standbyStateStoreNames) {
-    public String host() {
-        return hostInfo.host();
+/** Describes an instance of an application; see {@link KafkaStreams#streamsMetadataForStore}. Immutable. */
+public interface StreamsMetadata {
+
+    /** Returns the address at which it can be queried. */
+    HostInfo hostInfo();
+
+    /** Returns the stores of its active tasks. */
+    Set<String> stateStoreNames();
+
+    /** Returns the input partitions of its active tasks. */
+    Set<TopicPartition> topicPartitions();
+
+    /** Returns the input partitions of its standby tasks. */
+    Set<TopicPartition> standbyTopicPartitions();
+
+    /** Returns the stores of its standby tasks. */
+    Set<String> standbyStateStoreNames();
+
+    /** Returns the host of its address. */
+    default String host() {
+        return hostInfo().host();
     }
 
-    public int port() {
-        return hostInfo.port();
+    /** Returns the port of its address. */
+    default int port() {
+        return hostInfo().port();
     }
 }

@@ -1,19 +1,22 @@
 package io.splashdam.streams;
 
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
-/**
- * How far a task is.
- *
- * @param topicPartitions what it reads
- * @param committedOffsets where a restart would go on
- * @param endOffsets how much there is to read
- */
-public record TaskMetadata(
-        TaskId taskId,
-        Set<TopicPartition> topicPartitions,
-        Map<TopicPartition, Long> committedOffsets,
-        Map<TopicPartition, Long> endOffsets) {}
+/** Describes the progress of a task. Immutable. */
+public interface TaskMetadata {
+
+    /** Returns the id of the task. */
+    TaskId taskId();
+
+    /** Returns its input partitions. */
+    Set<TopicPartition> topicPartitions();
+
+    /** Returns the committed offset of each input partition, or -1 for none. */
+    Map<TopicPartition, Long> committedOffsets();
+
+    /** Returns the end offset of each input partition. */
+    Map<TopicPartition, Long> endOffsets();
+}

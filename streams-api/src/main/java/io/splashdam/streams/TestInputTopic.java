@@ -1,18 +1,22 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.testing.StoredRecord;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.test.TestRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** A topic into which a test puts records: each is processed and committed before the call returns. */
-public final class TestInputTopic<K, V> {
+/**
+ * Writes records to a topic of a {@link TopologyTestDriver}. Each record is processed and committed before the call
+ * returns. A record without a timestamp gets the current time of the topic. Keys and values may be null. Must be used
+ * by the test's thread only.
+ */
+public class TestInputTopic<K, V> {
     private final TopologyTestDriver driver;
     private final String topic;
     private final Serde<K> keySerde;
@@ -52,7 +56,7 @@ public final class TestInputTopic<K, V> {
         return now.toEpochMilli();
     }
 
-    /** Moves the topic's time on. */
+    /** Advances the time of the topic. Throws an {@link IllegalArgumentException} for a negative duration. */
     public void advanceTime(Duration advance) {
         if (advance.isNegative()) {
             throw new IllegalArgumentException("Time cannot go back, but is to advance by " + advance);
@@ -61,53 +65,66 @@ public final class TestInputTopic<K, V> {
         time = (now == null ? Instant.ofEpochMilli(driver.nowMs()) : now).plus(advance);
     }
 
-    /** A record without a key, at the topic's time. */
+    /** Writes a record without a key. */
     public void pipeInput(@Nullable V value) {
         pipeInput(null, value, nextMs());
     }
 
+    /** Writes a record. */
     public void pipeInput(@Nullable K key, @Nullable V value) {
         pipeInput(key, value, nextMs());
     }
 
+    /** Writes a record without a key. */
     public void pipeInput(@Nullable V value, Instant timestamp) {
         pipeInput(null, value, timestamp);
     }
 
+    /** Writes a record. */
     public void pipeInput(@Nullable K key, @Nullable V value, Instant timestamp) {
         pipeInput(key, value, timestamp.toEpochMilli());
     }
 
+    /** Writes a record with its headers. */
     public void pipeInput(TestRecord<K, V> record) {
         Long timestampMs = record.timestamp();
         pipeInput(
                 record.key(),
                 record.value(),
                 timestampMs == null ? nextMs() : timestampMs,
-                record.headers().toList());
+                List.of(record.headers().toArray()));
     }
 
+    /** Writes several records. */
     public void pipeRecordList(List<? extends TestRecord<K, V>> records) {
         records.forEach(this::pipeInput);
     }
 
+    /** Writes a record with a timestamp in milliseconds since 1970. */
     public void pipeInput(@Nullable K key, @Nullable V value, long timestampMs) {
         pipeInput(key, value, timestampMs, List.of());
     }
 
+    /** Writes a record with headers. Kafka Streams does not have this method. */
     public void pipeInput(@Nullable K key, @Nullable V value, long timestampMs, List<Header> headers) {
-        driver.pipe(topic, new StoredRecord(timestampMs, bytes(keySerde, key), bytes(valueSerde, value), headers));
+        // The serializers may add headers.
+        Headers all = new RecordHeaders(headers);
+        byte[] keyBytes = keySerde.serializer().serialize(topic, all, key);
+        byte[] valueBytes = valueSerde.serializer().serialize(topic, all, value);
+        driver.pipe(topic, new StoredRecord(timestampMs, keyBytes, valueBytes, List.of(all.toArray())));
     }
 
+    /** Writes records without keys. */
     public void pipeValueList(List<V> values) {
         values.forEach(value -> pipeInput(value));
     }
 
+    /** Writes several records. */
     public void pipeKeyValueList(List<KeyValue<K, V>> records) {
         records.forEach(record -> pipeInput(record.key, record.value));
     }
 
-    /** The first at {@code startTimestamp}, each following one {@code advance} later. */
+    /** Writes records without keys. Each is {@code advance} later than the one before. */
     public void pipeValueList(List<V> values, Instant startTimestamp, Duration advance) {
         Instant next = startTimestamp;
         for (V value : values) {
@@ -116,7 +133,7 @@ public final class TestInputTopic<K, V> {
         }
     }
 
-    /** As {@link #pipeValueList(List, Instant, Duration)}. */
+    /** Writes several records. Each is {@code advance} later than the one before. */
     public void pipeKeyValueList(List<KeyValue<K, V>> records, Instant startTimestamp, Duration advance) {
         Instant next = startTimestamp;
         for (KeyValue<K, V> record : records) {
@@ -125,12 +142,8 @@ public final class TestInputTopic<K, V> {
         }
     }
 
-    private static <T> byte @Nullable [] bytes(Serde<T> serde, @Nullable T value) {
-        if (value == null) {
-            return null;
-        }
-        ByteSink sink = new ByteSink(64);
-        serde.serialize(value, sink);
-        return Arrays.copyOf(sink.array(), sink.size());
+    @Override
+    public String toString() {
+        return "TestInputTopic[topic='" + topic + "']";
     }
 }

@@ -1,18 +1,24 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.processor.Headers;
 import io.splashdam.engine.testing.StoredRecord;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.test.TestRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** A topic out of which a test takes records, in their order. */
-public final class TestOutputTopic<K, V> {
+/**
+ * Reads the records that a {@link TopologyTestDriver} has written to a topic, in their order. Each record can be read
+ * once. Reading a single record throws a {@link NoSuchElementException} if there is none. Must be used by the test's
+ * thread only.
+ */
+public class TestOutputTopic<K, V> {
     private final TopologyTestDriver driver;
     private final String topic;
     private final Serde<K> keySerde;
@@ -25,32 +31,29 @@ public final class TestOutputTopic<K, V> {
         this.valueSerde = valueSerde;
     }
 
+    /** Returns true if all records have been read. */
     public boolean isEmpty() {
         return driver.peek(topic) == null;
     }
 
-    public long queueSize() {
+    /** Returns the number of unread records. */
+    public long getQueueSize() {
         return driver.unread(topic);
     }
 
-    /** As {@link #queueSize()}. */
-    public long getQueueSize() {
-        return queueSize();
-    }
-
-    /** @throws NoSuchElementException when everything has been read */
+    /** Reads the next record. */
     public TestRecord<K, V> readRecord() {
         StoredRecord record = driver.take(topic);
         if (record == null) {
             throw new NoSuchElementException("Expected a record in " + topic + ", but it is empty");
         }
-        return new TestRecord<>(
-                object(keySerde, record.key()),
-                object(valueSerde, record.value()),
-                Headers.of(record.headers()),
-                record.timestampMs());
+        Headers headers = new RecordHeaders(record.headers());
+        K key = keySerde.deserializer().deserialize(topic, headers, record.key());
+        V value = valueSerde.deserializer().deserialize(topic, headers, record.value());
+        return new TestRecord<>(key, value, headers, Instant.ofEpochMilli(record.timestampMs()));
     }
 
+    /** Reads all remaining records. */
     public List<TestRecord<K, V>> readRecordsToList() {
         List<TestRecord<K, V>> all = new ArrayList<>();
         while (!isEmpty()) {
@@ -59,15 +62,18 @@ public final class TestOutputTopic<K, V> {
         return all;
     }
 
+    /** Reads the value of the next record. */
     public @Nullable V readValue() {
         return readRecord().value();
     }
 
+    /** Reads the key and the value of the next record. */
     public KeyValue<K, V> readKeyValue() {
         TestRecord<K, V> record = readRecord();
         return KeyValue.pair(record.key(), record.value());
     }
 
+    /** Reads the keys and values of all remaining records. */
     public List<KeyValue<K, V>> readKeyValuesToList() {
         List<KeyValue<K, V>> all = new ArrayList<>();
         while (!isEmpty()) {
@@ -76,6 +82,7 @@ public final class TestOutputTopic<K, V> {
         return all;
     }
 
+    /** Reads the values of all remaining records. */
     public List<@Nullable V> readValuesToList() {
         List<@Nullable V> all = new ArrayList<>();
         while (!isEmpty()) {
@@ -84,7 +91,7 @@ public final class TestOutputTopic<K, V> {
         return all;
     }
 
-    /** The last value per key. */
+    /** Reads all remaining records, and returns the last value of each key. */
     public Map<@Nullable K, @Nullable V> readKeyValuesToMap() {
         Map<@Nullable K, @Nullable V> last = new LinkedHashMap<>();
         while (!isEmpty()) {
@@ -94,7 +101,8 @@ public final class TestOutputTopic<K, V> {
         return last;
     }
 
-    private static <T> @Nullable T object(Serde<T> serde, byte @Nullable [] bytes) {
-        return bytes == null ? null : serde.deserialize(bytes, 0, bytes.length);
+    @Override
+    public String toString() {
+        return "TestOutputTopic[topic='" + topic + "', size=" + getQueueSize() + "]";
     }
 }

@@ -3,14 +3,12 @@ package io.splashdam.streams;
 import io.splashdam.engine.dsl.Graph;
 import io.splashdam.engine.dsl.UserChoices;
 import io.splashdam.engine.processor.ProcessorOperator;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SinkTopicExtractor;
 import io.splashdam.engine.topology.SourceNode;
-import io.splashdam.state.serde.Deserializer;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
-import io.splashdam.state.serde.Serializer;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
@@ -19,10 +17,14 @@ import io.splashdam.streams.state.StoreBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology that grows node by node, from nothing or from what a {@link StreamsBuilder} has built.
+ * Represents the processing graph of an application. Nodes can be added to an empty topology, or to one that a
+ * {@link StreamsBuilder} has built.
  *
  * <pre>{@code
  * Topology topology = new Topology()
@@ -32,14 +34,32 @@ import org.jspecify.annotations.Nullable;
  *         .addSink("out", "once-topic", Serdes.String().serializer(), orders.serializer(), "dedup");
  * }</pre>
  *
- * Where no serializer is named, the application's default counts. Every call may throw a
- * {@link io.splashdam.streams.errors.TopologyException}. Owned by the thread that builds; who runs it takes it as it is then.
+ * <p>A null serializer or deserializer means the application's default. A call that makes the topology invalid throws
+ * a {@link io.splashdam.streams.errors.TopologyException}. Not thread-safe. An application runs the topology as it is
+ * when the application is created.
  */
-public final class Topology extends io.splashdam.engine.topology.ProcessorTopology {
+public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
     private final Graph graph;
 
+    /**
+     * Specifies where a source starts if there is no committed offset.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public enum AutoOffsetReset {
+        EARLIEST,
+        LATEST
+    }
+
+    /** Creates an empty topology. */
     public Topology() {
         this(new Graph());
+    }
+
+    /** Creates an empty topology. The settings that determine how it runs are those of the application. */
+    public Topology(TopologyConfig config) {
+        this();
     }
 
     Topology(Graph graph) {
@@ -47,23 +67,56 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         this.graph = graph;
     }
 
+    /** Adds a source that reads topics. */
     public Topology addSource(String name, String... topics) {
         return source(name, null, null, null, null, null, topics);
     }
 
-    public Topology addSource(AutoOffsetReset offsetReset, String name, String... topics) {
+    /** Adds a source that reads topics. */
+    public Topology addSource(
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset, String name, String... topics) {
         return source(name, offsetReset, null, null, null, null, topics);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public Topology addSource(@Nullable AutoOffsetReset offsetReset, String name, String... topics) {
+        return addSource(io.splashdam.streams.AutoOffsetReset.of(offsetReset), name, topics);
+    }
+
+    /** Adds a source that reads topics. */
     public Topology addSource(TimestampExtractor timestampExtractor, String name, String... topics) {
         return source(name, null, timestampExtractor, null, null, null, topics);
     }
 
+    /** Adds a source that reads topics. */
     public Topology addSource(
-            AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor, String name, String... topics) {
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
+            TimestampExtractor timestampExtractor,
+            String name,
+            String... topics) {
         return source(name, offsetReset, timestampExtractor, null, null, null, topics);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public Topology addSource(
+            @Nullable AutoOffsetReset offsetReset,
+            TimestampExtractor timestampExtractor,
+            String name,
+            String... topics) {
+        return addSource(io.splashdam.streams.AutoOffsetReset.of(offsetReset), timestampExtractor, name, topics);
+    }
+
+    /** Adds a source that reads topics. */
     public Topology addSource(
             String name,
             @Nullable Deserializer<?> keyDeserializer,
@@ -72,8 +125,9 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return source(name, null, null, keyDeserializer, valueDeserializer, null, topics);
     }
 
+    /** Adds a source that reads topics. */
     public Topology addSource(
-            @Nullable AutoOffsetReset offsetReset,
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             String name,
             @Nullable Deserializer<?> keyDeserializer,
             @Nullable Deserializer<?> valueDeserializer,
@@ -81,8 +135,25 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return source(name, offsetReset, null, keyDeserializer, valueDeserializer, null, topics);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
     public Topology addSource(
             @Nullable AutoOffsetReset offsetReset,
+            String name,
+            @Nullable Deserializer<?> keyDeserializer,
+            @Nullable Deserializer<?> valueDeserializer,
+            String... topics) {
+        return addSource(
+                io.splashdam.streams.AutoOffsetReset.of(offsetReset), name, keyDeserializer, valueDeserializer, topics);
+    }
+
+    /** Adds a source that reads topics. */
+    public Topology addSource(
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             String name,
             @Nullable TimestampExtractor timestampExtractor,
             @Nullable Deserializer<?> keyDeserializer,
@@ -91,24 +162,78 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return source(name, offsetReset, timestampExtractor, keyDeserializer, valueDeserializer, null, topics);
     }
 
-    /** Reads all topics whose names match. */
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public Topology addSource(
+            @Nullable AutoOffsetReset offsetReset,
+            String name,
+            @Nullable TimestampExtractor timestampExtractor,
+            @Nullable Deserializer<?> keyDeserializer,
+            @Nullable Deserializer<?> valueDeserializer,
+            String... topics) {
+        return addSource(
+                io.splashdam.streams.AutoOffsetReset.of(offsetReset),
+                name,
+                timestampExtractor,
+                keyDeserializer,
+                valueDeserializer,
+                topics);
+    }
+
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(String name, Pattern topicPattern) {
         return source(name, null, null, null, null, topicPattern);
     }
 
-    public Topology addSource(AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    public Topology addSource(
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
         return source(name, offsetReset, null, null, null, topicPattern);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public Topology addSource(@Nullable AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
+        return addSource(io.splashdam.streams.AutoOffsetReset.of(offsetReset), name, topicPattern);
+    }
+
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(TimestampExtractor timestampExtractor, String name, Pattern topicPattern) {
         return source(name, null, timestampExtractor, null, null, topicPattern);
     }
 
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(
-            AutoOffsetReset offsetReset, TimestampExtractor timestampExtractor, String name, Pattern topicPattern) {
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
+            TimestampExtractor timestampExtractor,
+            String name,
+            Pattern topicPattern) {
         return source(name, offsetReset, timestampExtractor, null, null, topicPattern);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public Topology addSource(
+            @Nullable AutoOffsetReset offsetReset,
+            TimestampExtractor timestampExtractor,
+            String name,
+            Pattern topicPattern) {
+        return addSource(io.splashdam.streams.AutoOffsetReset.of(offsetReset), timestampExtractor, name, topicPattern);
+    }
+
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(
             String name,
             @Nullable Deserializer<?> keyDeserializer,
@@ -117,8 +242,9 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return source(name, null, null, keyDeserializer, valueDeserializer, topicPattern);
     }
 
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(
-            @Nullable AutoOffsetReset offsetReset,
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             String name,
             @Nullable Deserializer<?> keyDeserializer,
             @Nullable Deserializer<?> valueDeserializer,
@@ -126,8 +252,29 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return source(name, offsetReset, null, keyDeserializer, valueDeserializer, topicPattern);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
     public Topology addSource(
             @Nullable AutoOffsetReset offsetReset,
+            String name,
+            @Nullable Deserializer<?> keyDeserializer,
+            @Nullable Deserializer<?> valueDeserializer,
+            Pattern topicPattern) {
+        return addSource(
+                io.splashdam.streams.AutoOffsetReset.of(offsetReset),
+                name,
+                keyDeserializer,
+                valueDeserializer,
+                topicPattern);
+    }
+
+    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    public Topology addSource(
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             String name,
             @Nullable TimestampExtractor timestampExtractor,
             @Nullable Deserializer<?> keyDeserializer,
@@ -136,9 +283,31 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return source(name, offsetReset, timestampExtractor, keyDeserializer, valueDeserializer, topicPattern);
     }
 
+    /**
+     * Adds a source with an offset reset policy.
+     *
+     * @deprecated Use {@link io.splashdam.streams.AutoOffsetReset}.
+     */
+    @Deprecated
+    public Topology addSource(
+            @Nullable AutoOffsetReset offsetReset,
+            String name,
+            @Nullable TimestampExtractor timestampExtractor,
+            @Nullable Deserializer<?> keyDeserializer,
+            @Nullable Deserializer<?> valueDeserializer,
+            Pattern topicPattern) {
+        return addSource(
+                io.splashdam.streams.AutoOffsetReset.of(offsetReset),
+                name,
+                timestampExtractor,
+                keyDeserializer,
+                valueDeserializer,
+                topicPattern);
+    }
+
     private Topology source(
             String name,
-            @Nullable AutoOffsetReset offsetReset,
+            io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             @Nullable TimestampExtractor timestampExtractor,
             @Nullable Deserializer<?> keyDeserializer,
             @Nullable Deserializer<?> valueDeserializer,
@@ -157,27 +326,29 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
     }
 
     private static @Nullable Serde<?> reading(@Nullable Deserializer<?> deserializer) {
-        return deserializer == null ? null : Serdes.reading(deserializer);
+        return deserializer == null ? null : Codecs.sides(null, deserializer);
     }
 
-    /** Adds a processor, and the stores that come with it. */
+    /** Adds a processor and the stores that its supplier provides. */
     public <KIn, VIn, KOut, VOut> Topology addProcessor(
             String name, ProcessorSupplier<KIn, VIn, KOut, VOut> supplier, String... parentNames) {
         graph.add(new ProcessorNode(name, List.of(parentNames), ProcessorOperator.of(supplier), List.of()));
-        supplier.stores().forEach(store -> addStateStore(store, name));
+        BuiltInStoreBuilder.storesOf(supplier).forEach(store -> addStateStore(store, name));
         return this;
     }
 
-    /** Writes a topic, which must exist. */
+    /** Adds a sink that writes to a topic, which must exist. */
     public Topology addSink(String name, String topic, String... parentNames) {
         return sink(name, topic, null, null, null, null, parentNames);
     }
 
+    /** Adds a sink that writes to a topic, which must exist. */
     public <K, V> Topology addSink(
             String name, String topic, StreamPartitioner<? super K, ? super V> partitioner, String... parentNames) {
         return sink(name, topic, null, null, null, partitioner, parentNames);
     }
 
+    /** Adds a sink that writes to a topic, which must exist. */
     public <K, V> Topology addSink(
             String name,
             String topic,
@@ -187,6 +358,7 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return sink(name, topic, null, keySerializer, valueSerializer, null, parentNames);
     }
 
+    /** Adds a sink that writes to a topic, which must exist. */
     public <K, V> Topology addSink(
             String name,
             String topic,
@@ -197,31 +369,35 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return sink(name, topic, null, keySerializer, valueSerializer, partitioner, parentNames);
     }
 
-    /** Writes the topic that the extractor names for each record, which must exist. */
-    public <K, V> Topology addSink(String name, TopicNameExtractor<K, V> topicExtractor, String... parentNames) {
+    /** Adds a sink that writes each record to the topic that the extractor returns, which must exist. */
+    public <K, V> Topology addSink(
+            String name, TopicNameExtractor<? super K, ? super V> topicExtractor, String... parentNames) {
         return sink(name, "", UserChoices.topics(topicExtractor), null, null, null, parentNames);
     }
 
+    /** Adds a sink that writes each record to the topic that the extractor returns, which must exist. */
     public <K, V> Topology addSink(
             String name,
-            TopicNameExtractor<K, V> topicExtractor,
+            TopicNameExtractor<? super K, ? super V> topicExtractor,
             StreamPartitioner<? super K, ? super V> partitioner,
             String... parentNames) {
         return sink(name, "", UserChoices.topics(topicExtractor), null, null, partitioner, parentNames);
     }
 
+    /** Adds a sink that writes each record to the topic that the extractor returns, which must exist. */
     public <K, V> Topology addSink(
             String name,
-            TopicNameExtractor<K, V> topicExtractor,
+            TopicNameExtractor<? super K, ? super V> topicExtractor,
             @Nullable Serializer<K> keySerializer,
             @Nullable Serializer<V> valueSerializer,
             String... parentNames) {
         return sink(name, "", UserChoices.topics(topicExtractor), keySerializer, valueSerializer, null, parentNames);
     }
 
+    /** Adds a sink that writes each record to the topic that the extractor returns, which must exist. */
     public <K, V> Topology addSink(
             String name,
-            TopicNameExtractor<K, V> topicExtractor,
+            TopicNameExtractor<? super K, ? super V> topicExtractor,
             @Nullable Serializer<K> keySerializer,
             @Nullable Serializer<V> valueSerializer,
             @Nullable StreamPartitioner<? super K, ? super V> partitioner,
@@ -238,19 +414,19 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
             @Nullable Serializer<?> valueSerializer,
             @Nullable StreamPartitioner<?, ?> partitioner,
             String... parentNames) {
-        Serde<?> keys = keySerializer == null ? null : Serdes.writing(keySerializer);
+        Serde<?> keys = keySerializer == null ? null : Codecs.sides(keySerializer, null);
         graph.add(new SinkNode(
                 name,
                 List.of(parentNames),
                 topic,
                 keys,
-                valueSerializer == null ? null : Serdes.writing(valueSerializer),
+                valueSerializer == null ? null : Codecs.sides(valueSerializer, null),
                 UserChoices.partitions(partitioner, keys),
                 topics));
         return this;
     }
 
-    /** Adds a store and lets processors use it. */
+    /** Adds a store and connects it to processors. */
     public Topology addStateStore(StoreBuilder<?> storeBuilder, String... processorNames) {
         graph.addStore(storeBuilder);
         return connect(storeBuilder.name(), processorNames);
@@ -263,7 +439,7 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return this;
     }
 
-    /** Adds a store that a processor fills from all partitions of a topic, and that every processor may ask. It must not forward. */
+    /** Adds a global store, which a processor fills from all partitions of a topic. It must not forward records. */
     public <KIn, VIn> Topology addGlobalStore(
             StoreBuilder<?> storeBuilder,
             String sourceName,
@@ -283,7 +459,7 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
                 stateUpdateSupplier);
     }
 
-    /** The same, with records whose times an extractor says. */
+    /** Adds a global store whose source has a timestamp extractor. */
     public <KIn, VIn> Topology addGlobalStore(
             StoreBuilder<?> storeBuilder,
             String sourceName,
@@ -308,8 +484,8 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
     }
 
     /**
-     * Adds a store that a processor fills from a topic, a partition per task, and that other processors may ask but not write. It is restored
-     * from a changelog of its own, and holds what the processor has put.
+     * Adds a store that a processor fills from a topic, with one partition for each task. Other processors should only
+     * read it. It is restored from its own changelog.
      */
     public <KIn, VIn> Topology addReadOnlyStateStore(
             StoreBuilder<?> storeBuilder,
@@ -330,7 +506,7 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
                 stateUpdateSupplier);
     }
 
-    /** The same, with records whose times an extractor says. */
+    /** Adds a read-only store whose source has a timestamp extractor. */
     public <KIn, VIn> Topology addReadOnlyStateStore(
             StoreBuilder<?> storeBuilder,
             String sourceName,
@@ -342,7 +518,7 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
             ProcessorSupplier<KIn, VIn, Void, Void> stateUpdateSupplier) {
         source(
                 sourceName,
-                AutoOffsetReset.earliest(),
+                io.splashdam.streams.AutoOffsetReset.earliest(),
                 timestampExtractor,
                 keyDeserializer,
                 valueDeserializer,
@@ -352,7 +528,7 @@ public final class Topology extends io.splashdam.engine.topology.ProcessorTopolo
         return addStateStore(storeBuilder.withLoggingEnabled(Map.of()), processorName);
     }
 
-    /** Lets a processor use stores that others have, too. */
+    /** Connects a processor to stores that have been added. */
     public Topology connectProcessorAndStateStores(String processorName, String... stateStoreNames) {
         for (String store : stateStoreNames) {
             graph.builder().connect(processorName, store);

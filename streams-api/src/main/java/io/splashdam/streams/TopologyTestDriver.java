@@ -9,6 +9,8 @@ import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.engine.runtime.StoreOpener;
 import io.splashdam.engine.runtime.TaskPlan;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
 import io.splashdam.engine.task.DefaultSerdes;
@@ -22,10 +24,6 @@ import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.state.serde.Deserializer;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
-import io.splashdam.state.serde.Serializer;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
@@ -34,8 +32,10 @@ import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionStore;
 import io.splashdam.streams.state.TimestampedKeyValueStore;
 import io.splashdam.streams.state.TimestampedWindowStore;
+import io.splashdam.streams.state.ValueAndTimestamp;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.WindowStore;
+import java.io.Closeable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,6 +47,9 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,10 +64,11 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * After each record what it caused is committed. Topics have one partition and need not be created. Owned by the test's thread.
+ * <p>The driver commits after each record. Topics have one partition and need not be created. Must be used by the
+ * test's thread only.
  */
-public final class TopologyTestDriver implements AutoCloseable {
-    /** Every update of a table leaves it. */
+public class TopologyTestDriver implements Closeable {
+    /** The cache size with which tables forward every update. */
     public static final long NO_CACHE = 0;
 
     private static final BitSet NONE = new BitSet();
@@ -87,29 +91,34 @@ public final class TopologyTestDriver implements AutoCloseable {
     private final StoreOpener stores = new InMemory();
     private long nowMs;
 
-    public TopologyTestDriver(ProcessorTopology topology) {
+    /** Creates a driver whose wall clock starts at 0. */
+    public TopologyTestDriver(Topology topology) {
         this(topology, (Serde<?>) null, null, 0L);
     }
 
-    /** With the settings that the application has ({@code AppConfig}), of which it needs none; the wall clock begins now. */
-    public TopologyTestDriver(ProcessorTopology topology, Properties settings) {
+    /**
+     * Creates a driver with the settings of an application. No setting is required. Its wall clock starts at the
+     * current time.
+     */
+    public TopologyTestDriver(Topology topology, Properties settings) {
         this(topology, settings, InstantSource.system().instant());
     }
 
-    public TopologyTestDriver(ProcessorTopology topology, Instant initialWallClockTime) {
+    /** Creates a driver whose wall clock starts at the given time. */
+    public TopologyTestDriver(Topology topology, Instant initialWallClockTime) {
         this(topology, new Properties(), initialWallClockTime);
     }
 
-    /** With the settings that the application has ({@code AppConfig}), of which it needs none. */
-    public TopologyTestDriver(ProcessorTopology topology, Properties settings, Instant initialWallClockTime) {
+    /** Creates a driver with the settings of an application and a wall-clock time. No setting is required. */
+    public TopologyTestDriver(Topology topology, Properties settings, Instant initialWallClockTime) {
         this(topology, parsed(settings), initialWallClockTime.toEpochMilli());
     }
 
     private static AppConfig parsed(Properties settings) {
         Properties all = new Properties(settings);
         all.putAll(settings);
-        if (all.getProperty(AppConfig.APPLICATION_ID_CONFIG) == null) {
-            all.put(AppConfig.APPLICATION_ID_CONFIG, APPLICATION);
+        if (all.getProperty(StreamsConfig.APPLICATION_ID_CONFIG) == null) {
+            all.put(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION);
         }
         return AppConfig.parse(all);
     }
@@ -129,18 +138,24 @@ public final class TopologyTestDriver implements AutoCloseable {
                 initialMs);
     }
 
-    /** @param initialMs wall clock, in milliseconds since 1970 */
+    /**
+     * Creates a driver with default serdes and a wall-clock time in milliseconds since 1970. Kafka Streams does not
+     * have this constructor.
+     */
     public TopologyTestDriver(
-            ProcessorTopology topology,
+            Topology topology,
             @Nullable Serde<?> defaultKeySerde,
             @Nullable Serde<?> defaultValueSerde,
             long initialMs) {
         this(topology, defaultKeySerde, defaultValueSerde, initialMs, CACHE_BYTES);
     }
 
-    /** @param cacheBytes as {@code statestore.cache.max.bytes}: {@link #NO_CACHE}, or any other for the last update per key */
+    /**
+     * Creates a driver with a cache size in bytes, which may be {@link #NO_CACHE}. Kafka Streams does not have this
+     * constructor.
+     */
     public TopologyTestDriver(
-            ProcessorTopology topology,
+            Topology topology,
             @Nullable Serde<?> defaultKeySerde,
             @Nullable Serde<?> defaultValueSerde,
             long initialMs,
@@ -148,9 +163,9 @@ public final class TopologyTestDriver implements AutoCloseable {
         this(topology, defaultKeySerde, defaultValueSerde, initialMs, cacheBytes, ExceptionHandlers.failing());
     }
 
-    /** @param handlers what becomes of records that cannot be read, worked on or written */
+    /** Creates a driver with exception handlers. Kafka Streams does not have this constructor. */
     public TopologyTestDriver(
-            ProcessorTopology topology,
+            Topology topology,
             @Nullable Serde<?> defaultKeySerde,
             @Nullable Serde<?> defaultValueSerde,
             long initialMs,
@@ -170,7 +185,10 @@ public final class TopologyTestDriver implements AutoCloseable {
     }
 
     private TopologyTestDriver(
-            ProcessorTopology topology, EngineConfig config, @Nullable TimestampExtractor defaultExtractor, long initialMs) {
+            ProcessorTopology topology,
+            EngineConfig config,
+            @Nullable TimestampExtractor defaultExtractor,
+            long initialMs) {
         this.topology = topology.snapshot();
         this.config = config;
         this.defaultExtractor = defaultExtractor;
@@ -199,7 +217,7 @@ public final class TopologyTestDriver implements AutoCloseable {
         }
     }
 
-    /** Topics of a pattern are those that are created before the first record. */
+    /** Returns an input topic with serdes. Kafka Streams does not have this method. */
     public <K, V> TestInputTopic<K, V> createInputTopic(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
         if (!isBegun) {
             log.partitionCount(topic); // there it is
@@ -209,13 +227,17 @@ public final class TopologyTestDriver implements AutoCloseable {
         return new TestInputTopic<>(this, topic, keySerde, valueSerde);
     }
 
-    /** The same, as tests for Kafka Streams have it. */
+    /**
+     * Returns an input topic. Topics for a pattern must be created before the first record.
+     *
+     * @throws IllegalArgumentException if the topology does not read the topic
+     */
     public <K, V> TestInputTopic<K, V> createInputTopic(
             String topic, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
-        return createInputTopic(topic, Serdes.writing(keySerializer), Serdes.writing(valueSerializer));
+        return createInputTopic(topic, Codecs.sides(keySerializer, null), Codecs.sides(valueSerializer, null));
     }
 
-    /** The same with a time of its own, which moves on by {@code autoAdvance} with each record that brings none. */
+    /** Returns an input topic whose time advances by {@code autoAdvance} with each record that has no timestamp. */
     public <K, V> TestInputTopic<K, V> createInputTopic(
             String topic,
             Serializer<K> keySerializer,
@@ -226,22 +248,24 @@ public final class TopologyTestDriver implements AutoCloseable {
         return new TestInputTopic<>(
                 this,
                 topic,
-                Serdes.writing(keySerializer),
-                Serdes.writing(valueSerializer),
+                Codecs.sides(keySerializer, null),
+                Codecs.sides(valueSerializer, null),
                 startTimestamp,
                 autoAdvance);
     }
 
+    /** Returns an output topic. */
     public <K, V> TestOutputTopic<K, V> createOutputTopic(
             String topic, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
-        return createOutputTopic(topic, Serdes.reading(keyDeserializer), Serdes.reading(valueDeserializer));
+        return createOutputTopic(topic, Codecs.sides(null, keyDeserializer), Codecs.sides(null, valueDeserializer));
     }
 
+    /** Returns an output topic with serdes. Kafka Streams does not have this method. */
     public <K, V> TestOutputTopic<K, V> createOutputTopic(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
         return new TestOutputTopic<>(this, topic, keySerde, valueSerde);
     }
 
-    /** Records that the topology has left out; as Kafka Streams' {@code dropped-records-total}, over all tasks. */
+    /** Returns the number of records that all tasks have dropped. Kafka Streams does not have this method. */
     public long droppedRecords() {
         return engines.stream()
                 .flatMap(engine -> engine.droppedCounts().values().stream())
@@ -249,16 +273,20 @@ public final class TopologyTestDriver implements AutoCloseable {
                 .sum();
     }
 
-    /** Topics that something was written to by the topology, changelogs included. */
+    /** Returns the topics that the topology has written to, including changelogs. */
     public Set<String> producedTopicNames() {
         return log.producedTopics();
     }
 
-    /** The driver's wall clock, which stands still until it is moved. */
+    /**
+     * Returns the time of the driver's wall clock in milliseconds since 1970. Kafka Streams does not have this
+     * method.
+     */
     public long nowMs() {
         return nowMs;
     }
 
+    /** Advances the wall clock, and runs the punctuations that are due. */
     public void advanceWallClockTime(Duration by) {
         begin();
         nowMs += by.toMillis();
@@ -270,44 +298,50 @@ public final class TopologyTestDriver implements AutoCloseable {
     }
 
     /**
-     * A store of the topology, with what is in it now: processors' own, tables, windows, sessions, versions. What a test puts there is
-     * found by the next record. Values that lie with their time come without.
+     * Returns a store, whose values have no timestamps. The next record sees what the test writes to it.
      *
-     * @throws IllegalArgumentException when there is no such store
+     * @throws IllegalArgumentException if there is no such store
      */
     @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
     public <S extends StateStore> S getStateStore(String name) {
         return (S) view(name, StoreViews::plain);
     }
 
+    /** Returns all stores by name. */
     public Map<String, StateStore> getAllStateStores() {
         Map<String, StateStore> all = new TreeMap<>();
         topology.storeNames().forEach(name -> all.put(name, getStateStore(name)));
         return all;
     }
 
+    /** Returns a key-value store. */
     public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
         return getStateStore(name);
     }
 
+    /** Returns a key-value store with the timestamps of its values. */
     @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
-    public <K, V> TimestampedKeyValueStore<K, V> getTimestampedKeyValueStore(String name) {
+    public <K, V> KeyValueStore<K, ValueAndTimestamp<V>> getTimestampedKeyValueStore(String name) {
         return (TimestampedKeyValueStore<K, V>) view(name, StoreViews::of);
     }
 
+    /** Returns a versioned store. */
     public <K, V> VersionedKeyValueStore<K, V> getVersionedKeyValueStore(String name) {
         return getStateStore(name);
     }
 
+    /** Returns a window store. */
     public <K, V> WindowStore<K, V> getWindowStore(String name) {
         return getStateStore(name);
     }
 
+    /** Returns a window store with the timestamps of its values. */
     @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
-    public <K, V> TimestampedWindowStore<K, V> getTimestampedWindowStore(String name) {
+    public <K, V> WindowStore<K, ValueAndTimestamp<V>> getTimestampedWindowStore(String name) {
         return (TimestampedWindowStore<K, V>) view(name, StoreViews::of);
     }
 
+    /** Returns a session store. */
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
         return getStateStore(name);
     }
@@ -316,8 +350,8 @@ public final class TopologyTestDriver implements AutoCloseable {
     private interface View {
         StateStore of(
                 io.splashdam.state.KeyValueStore store,
-                Serde<?> keySerde,
-                Serde<?> valueSerde,
+                Codec<?> keySerde,
+                Codec<?> valueSerde,
                 long windowSizeMs,
                 Runnable dropped);
     }
@@ -327,8 +361,8 @@ public final class TopologyTestDriver implements AutoCloseable {
         StoreSerdes chosen = topology.storeSerdes(name);
         return view.of(
                 store(name),
-                serdes.key(name, chosen.key()),
-                serdes.value(name, chosen.value()),
+                Codecs.forStore(serdes.key(name, chosen.key()), topology.storeTopic(config.applicationId(), name)),
+                Codecs.forStore(serdes.value(name, chosen.value()), topology.storeTopic(config.applicationId(), name)),
                 chosen.windowSizeMs(),
                 () -> {});
     }

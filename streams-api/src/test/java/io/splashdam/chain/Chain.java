@@ -1,7 +1,6 @@
 package io.splashdam.chain;
 
 import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
@@ -14,6 +13,7 @@ import io.splashdam.streams.processor.StateRestoreListener;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Defines the three applications.

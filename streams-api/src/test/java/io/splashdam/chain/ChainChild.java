@@ -1,7 +1,6 @@
 package io.splashdam.chain;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.runtime.LogClient;
@@ -118,7 +117,8 @@ final class ChainChild implements AutoCloseable {
         }
         List<StreamsApp> apps = chain.apps(directory.resolve("state"), logClient, new StateRestoreListener() {
             @Override
-            public void onRestoreStart(TopicPartition changelog, String store, long from, long to, String reason) {
+            public void onRestoreStart(
+                    org.apache.kafka.common.TopicPartition changelog, String store, long from, long to, String reason) {
                 System.out.println("restore " + changelog + " " + from + " " + to + " " + reason);
             }
         });

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.engine.serde.StandardCodecs;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.BatchDamage;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.Compression;
 import io.splashdam.record.RecordHeader;
-import io.splashdam.state.serde.Serdes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -58,8 +58,8 @@ class BatchDecoderTest {
         long position = -1;
         for (SourceBatch batch = decoder.next(); batch != null; batch = decoder.next()) {
             RecordBatch records = batch.records();
-            records.keys().serde(Serdes.String());
-            records.values().serde(Serdes.String());
+            records.keys().serde(StandardCodecs.STRING);
+            records.values().serde(StandardCodecs.STRING);
             for (int row = 0; row < records.count(); row++) {
                 found.add((batch.baseOffset() + records.origin(row)) + ":"
                         + records.keys().get(row) + "=" + records.values().get(row)

@@ -1,6 +1,5 @@
 package io.splashdam.group;
 
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -141,7 +140,8 @@ final class Instance {
         StreamsApp app = Shared.app(Path.of(args[0]), KafkaCluster.at(args[1], Map.of()), 1, Integer.parseInt(args[2]));
         app.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
-            public void onRestoreStart(TopicPartition changelog, String store, long from, long to, String reason) {
+            public void onRestoreStart(
+                    org.apache.kafka.common.TopicPartition changelog, String store, long from, long to, String reason) {
                 System.out.println(
                         "restore " + store + " " + changelog.partition() + " " + from + " " + to + " " + reason);
             }

@@ -2,11 +2,8 @@ package io.splashdam.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.dsl.KTable;
 import io.splashdam.picture.LayeredLayout.Path;
 import io.splashdam.picture.LayeredLayout.Point;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -14,6 +11,8 @@ import io.splashdam.streams.kstream.Branched;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Produced;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,9 +3,7 @@ package io.splashdam.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
@@ -21,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +50,8 @@ class RestoringStateTest {
                     StateServer server = StateServer.start(app, "0")) {
                 app.setGlobalStateRestoreListener(new StateRestoreListener() {
                     @Override
-                    public void onRestoreStart(TopicPartition changelog, String store, long from, long to) {
+                    public void onRestoreStart(
+                            org.apache.kafka.common.TopicPartition changelog, String store, long from, long to) {
                         restoring.countDown();
                         try {
                             goOn.await();

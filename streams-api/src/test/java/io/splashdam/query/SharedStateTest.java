@@ -7,7 +7,6 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
@@ -22,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,15 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.dsl.KGroupedStream;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -29,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,9 +69,7 @@ class StateServerTest {
                 .groupBy((key, value) -> Long.parseLong(value) % 7, Grouped.with(Serdes.Long(), Serdes.String()))
                 .count(Materialized.as("by-number"));
         app = new StreamsApp(
-                builder.build(),
-                AppConfig.of("sensors").withStateDir(temp.resolve("state")),
-                Embedded.on(splashdam));
+                builder.build(), AppConfig.of("sensors").withStateDir(temp.resolve("state")), Embedded.on(splashdam));
         server = StateServer.start(app, "127.0.0.1:0");
         assertThat(get("/stores/counts", 503).path("error").asText()).contains("only while it is running");
         app.start();

@@ -34,8 +34,9 @@ class RunTest {
     private static final String SOURCE = """
             package org.example;
 
-            import io.splashdam.dsl.*;
-            import io.splashdam.state.serde.Serdes;
+            import io.splashdam.streams.*;
+            import io.splashdam.streams.kstream.*;
+            import org.apache.kafka.common.serialization.Serdes;
 
             public final class Visits {
                 public static Topology topology() {

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
@@ -16,6 +14,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.SimpleSerde;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,6 +25,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,10 +40,10 @@ class DeadLettersTest {
 
     /** Lines that begin with '!' cannot be read, words that begin with '#' not counted, counts of words with '$' not written. */
     static Topology topology() {
-        Serde<String> lines = Serde.of(
+        Serde<String> lines = SimpleSerde.of(
                 value -> value.getBytes(StandardCharsets.UTF_8),
                 bytes -> checked(new String(bytes, StandardCharsets.UTF_8), "!"));
-        Serde<String> words = Serde.of(
+        Serde<String> words = SimpleSerde.of(
                 value -> checked(value, "$").getBytes(StandardCharsets.UTF_8),
                 bytes -> new String(bytes, StandardCharsets.UTF_8));
         StreamsBuilder builder = new StreamsBuilder();

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.dsl.KTable;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
@@ -13,11 +12,12 @@ import io.splashdam.local.LocalReader;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TableJoined;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,8 +45,8 @@ class ForeignKeyJoinAppTest {
         StreamsBuilder builder = new StreamsBuilder();
         KTable<String, String> orders = builder.table("orders", Consumed.with(Serdes.String(), Serdes.String()));
         KTable<String, String> customers = builder.table("customers", Consumed.with(Serdes.String(), Serdes.String()));
-        Materialized<String, String, Object> kept =
-                Materialized.<String, String, Object>as("kept").withValueSerde(Serdes.String());
+        Materialized<String, String, StateStore> kept =
+                Materialized.<String, String, StateStore>as("kept").withValueSerde(Serdes.String());
         (isLeft
                         ? orders.leftJoin(customers, v -> v, (l, r) -> l + "=" + r, TableJoined.as("fk"), kept)
                         : orders.join(customers, v -> v, (l, r) -> l + "=" + r, TableJoined.as("fk"), kept))

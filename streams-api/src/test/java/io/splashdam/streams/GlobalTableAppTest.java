@@ -6,15 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.dsl.GlobalKTable;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.record.BatchBuilder;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +118,7 @@ class GlobalTableAppTest {
         builder.globalTable(
                 "cities",
                 Consumed.with(Serdes.String(), Serdes.String()),
-                Materialized.<String, String, Object>as("kept"));
+                Materialized.<String, String, StateStore>as("kept"));
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("cities", 1, Map.of());
             put(splashdam, "cities", 0, "a", "b");

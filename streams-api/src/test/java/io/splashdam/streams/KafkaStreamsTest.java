@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
 import io.splashdam.streams.errors.UnknownStateStoreException;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,12 +50,12 @@ class KafkaStreamsTest {
 
     private KafkaStreams instance(int port) {
         Properties properties = new Properties();
-        properties.put(AppConfig.APPLICATION_ID_CONFIG, "word-count");
-        properties.put(AppConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
-        properties.put(AppConfig.APPLICATION_SERVER_CONFIG, "here:" + port);
+        properties.put(StreamsConfig.APPLICATION_ID_CONFIG, "word-count");
+        properties.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
+        properties.put(StreamsConfig.APPLICATION_SERVER_CONFIG, "here:" + port);
         properties.put(
-                AppConfig.STATE_DIR_CONFIG, temp.resolve("state" + port).toString());
-        properties.put(AppConfig.NUM_STANDBY_REPLICAS_CONFIG, 1);
+                StreamsConfig.STATE_DIR_CONFIG, temp.resolve("state" + port).toString());
+        properties.put(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 1);
         return new KafkaStreams(WordCountAppTest.wordCount(), properties);
     }
 

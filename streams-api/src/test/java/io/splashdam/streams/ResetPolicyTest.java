@@ -9,7 +9,6 @@ import io.splashdam.embedded.TopicWriter;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StartFailure;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,8 +37,7 @@ class ResetPolicyTest {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()).withOffsetResetPolicy(policy))
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
-        return new StreamsApp(
-                builder.build(), AppConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
+        return new StreamsApp(builder.build(), AppConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
     }
 
     private static void write(Splashdam splashdam, String key, Duration ago) {

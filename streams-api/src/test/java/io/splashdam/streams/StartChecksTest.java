@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.dsl.KTable;
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.runtime.ProcessingFailure;
 import io.splashdam.engine.runtime.StartFailure;
@@ -15,12 +13,12 @@ import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.TopologyBuilder;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Produced;
@@ -31,6 +29,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,8 +48,7 @@ class StartChecksTest {
     }
 
     private StreamsApp app(Splashdam splashdam, String id) {
-        AppConfig config =
-                AppConfig.of(id).withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
+        AppConfig config = AppConfig.of(id).withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
         return new StreamsApp(builder.build(), config, Embedded.on(splashdam));
     }
 
@@ -153,7 +152,8 @@ class StartChecksTest {
                 .groupByKey(Grouped.with(STRING, STRING))
                 .reduce(
                         (a, b) -> b,
-                        Materialized.<String, String, io.splashdam.streams.state.KeyValueStore<String, String>>as("last")
+                        Materialized.<String, String, io.splashdam.streams.state.KeyValueStore<String, String>>as(
+                                        "last")
                                 .withKeySerde(STRING)
                                 .withValueSerde(wrong));
         try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {

@@ -100,9 +100,9 @@ class StreamsConfigTest {
     @Test
     void topicsAreMadeWithTheSettingsForTopics() {
         Properties properties = new Properties();
-        properties.put(AppConfig.APPLICATION_ID_CONFIG, "a");
-        properties.put(AppConfig.topicPrefix("segment.bytes"), 1 << 24);
-        assertThat(new AppConfig(properties).topicSettings()).isEqualTo(Map.of("segment.bytes", "16777216"));
+        properties.put(StreamsConfig.APPLICATION_ID_CONFIG, "a");
+        properties.put(StreamsConfig.topicPrefix("segment.bytes"), 1 << 24);
+        assertThat(AppConfig.parse(properties).topicSettings()).isEqualTo(Map.of("segment.bytes", "16777216"));
     }
 
     @Test

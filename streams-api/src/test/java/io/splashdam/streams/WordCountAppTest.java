@@ -11,7 +11,6 @@ import io.splashdam.engine.runtime.ProcessingFailure;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.Compression;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,9 +50,7 @@ class WordCountAppTest {
     }
 
     private AppConfig config() {
-        return AppConfig.of("word-count")
-                .withStateDir(temp.resolve("state"))
-                .withCommitIntervalMs(5);
+        return AppConfig.of("word-count").withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
     }
 
     private static void createTopics(Splashdam splashdam) {

@@ -9,7 +9,6 @@ import io.splashdam.connect.file.InboxPosition.Stamp;
 import io.splashdam.connect.file.InboxPosition.State;
 import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.file.RecordReader.Result;
-import io.splashdam.engine.operator.Header;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -187,7 +187,7 @@ final class DirectorySource implements Source {
             return 1;
         }
         byte[] recordKey = name.getBytes(StandardCharsets.UTF_8);
-        output.add(name, SourceRecord.of(recordKey, content).with(new Header("file.name", recordKey)));
+        output.add(name, SourceRecord.of(recordKey, content).with(new RecordHeader("file.name", recordKey)));
         finish(key, new InboxPosition(Stamp.of(file), file.size(), 1, fingerprint, State.DONE));
         return content.length + 1L;
     }

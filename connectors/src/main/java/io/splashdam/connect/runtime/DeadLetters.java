@@ -1,11 +1,12 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.connect.SinkRecord;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +65,7 @@ final class DeadLetters {
     }
 
     private static Header header(String name, String value) {
-        return new Header(PREFIX + name, value.getBytes(StandardCharsets.UTF_8));
+        return new RecordHeader(PREFIX + name, value.getBytes(StandardCharsets.UTF_8));
     }
 
     private void reject(

@@ -11,8 +11,6 @@ import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.topology.ConnectorRef;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
@@ -27,6 +25,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

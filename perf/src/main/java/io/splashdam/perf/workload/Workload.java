@@ -1,8 +1,5 @@
 package io.splashdam.perf.workload;
 
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -10,6 +7,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -20,6 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Defines a topology together with the expected sum of its output. */

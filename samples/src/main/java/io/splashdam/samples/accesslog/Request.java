@@ -1,6 +1,5 @@
 package io.splashdam.samples.accesslog;
 
-import io.splashdam.streams.errors.ConsumerRecord;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** A line of the log in the "combined" format of Apache and nginx. */
 record Request(String address, long timeMs, String path, int status) {

@@ -4,21 +4,21 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.dsl.KTable;
 import io.splashdam.samples.Sample;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Produced;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Joins orders with the customers' cities at the time of the order: {@code bin/splashdam sample enrichment}. */
 public final class Enrichment implements Sample {

@@ -1,17 +1,17 @@
 package io.splashdam.samples.flights;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.splashdam.engine.dsl.KTable;
-import io.splashdam.state.serde.JsonSerde;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Cleans and enriches flights from CSV files. {@code samples/flights/flights.properties} connects the topology to the

@@ -4,12 +4,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.dsl.KTable;
 import io.splashdam.samples.Sample;
-import io.splashdam.state.serde.JsonSerde;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsApp;
@@ -17,12 +12,17 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.JsonSerde;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Builds each reader's feed from events, and rebuilds it from the first event: {@code bin/splashdam sample newsfeed}.

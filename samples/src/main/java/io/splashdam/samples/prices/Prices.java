@@ -6,15 +6,13 @@ import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.samples.Sample;
-import io.splashdam.state.serde.JsonSerde;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Keeps the latest price of each article, from mails in a directory: {@code bin/splashdam sample prices}. */
 public final class Prices implements Sample {

@@ -1,16 +1,17 @@
 package io.splashdam.samples.wordcount;
 
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.SimpleSerde;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Counts the words in lines of text. */
 public final class WordCount {
@@ -22,7 +23,7 @@ public final class WordCount {
     public static final String STORE = "counts";
 
     /** Converts each byte to one character and back, so that texts of any encoding are preserved. */
-    public static final Serde<String> TEXT = Serde.of(
+    public static final Serde<String> TEXT = SimpleSerde.of(
             text -> text.getBytes(StandardCharsets.ISO_8859_1),
             bytes -> new String(bytes, StandardCharsets.ISO_8859_1));
 

@@ -24,7 +24,7 @@ import javax.tools.ToolProvider;
  *
  * <pre>
  *   resources/programs/Name.java.txt ─┬─────────── javac ─► theirs()
- *                                     └─ Imports ─ javac ─► ours()
+ *                                     └─ imports ─ javac ─► ours()
  * </pre>
  */
 final class Program implements AutoCloseable {
@@ -46,9 +46,8 @@ final class Program implements AutoCloseable {
     static Program of(String name, Path temp) {
         try {
             String source = Files.readString(Path.of("src/test/resources/programs", name + ".java.txt"));
-            Imports imports = source.contains("TopologyTestDriver") ? Imports.ofTests() : Imports.ofPrograms();
-            String swapped = imports.swapped(source);
-            assertThat(swapped).doesNotContain("org.apache.kafka.streams", "org.apache.kafka.common.serialization");
+            String swapped = source.replaceAll("(import (static )?)org.apache.kafka.streams", "$1io.splashdam.streams");
+            assertThat(swapped).doesNotContain("org.apache.kafka.streams");
             return new Program(
                     name,
                     compiled(name, source, temp.resolve(name + "-theirs")),

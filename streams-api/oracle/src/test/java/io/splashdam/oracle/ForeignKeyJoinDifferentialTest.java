@@ -62,8 +62,12 @@ class ForeignKeyJoinDifferentialTest {
                                                             : "k" + (v.charAt(1) + k.charAt(1)) % 3,
                                                     (l, r) -> l + "+" + r,
                                                     io.splashdam.streams.kstream.TableJoined.as("joined"),
-                                                    io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                            .withValueSerde(io.splashdam.state.serde.Serdes.String()))
+                                                    io.splashdam.streams.kstream.Materialized
+                                                            .<String, String, io.splashdam.streams.processor.StateStore>
+                                                                    as("kept")
+                                                            .withValueSerde(
+                                                                    org.apache.kafka.common.serialization.Serdes
+                                                                            .String()))
                                             .toStream()
                                             .to("out");
                                 }),
@@ -152,8 +156,12 @@ class ForeignKeyJoinDifferentialTest {
                                                             : "k" + (v.charAt(1) + k.charAt(1)) % 3,
                                                     (l, r) -> l + "+" + r,
                                                     io.splashdam.streams.kstream.TableJoined.as("joined"),
-                                                    io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                            .withValueSerde(io.splashdam.state.serde.Serdes.String()))
+                                                    io.splashdam.streams.kstream.Materialized
+                                                            .<String, String, io.splashdam.streams.processor.StateStore>
+                                                                    as("kept")
+                                                            .withValueSerde(
+                                                                    org.apache.kafka.common.serialization.Serdes
+                                                                            .String()))
                                             .toStream()
                                             .to("out");
                                 }),
@@ -228,9 +236,15 @@ class ForeignKeyJoinDifferentialTest {
                                             .count()
                                             .mapValues(
                                                     n -> "k" + n % 3,
-                                                    io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                            .withKeySerde(io.splashdam.state.serde.Serdes.String())
-                                                            .withValueSerde(io.splashdam.state.serde.Serdes.String()));
+                                                    io.splashdam.streams.kstream.Materialized
+                                                            .<String, String, io.splashdam.streams.processor.StateStore>
+                                                                    as("kept")
+                                                            .withKeySerde(
+                                                                    org.apache.kafka.common.serialization.Serdes
+                                                                            .String())
+                                                            .withValueSerde(
+                                                                    org.apache.kafka.common.serialization.Serdes
+                                                                            .String()));
                                     counts.leftJoin(b.<String, String>table("right"), v -> v, (l, r) -> l + "+" + r)
                                             .toStream()
                                             .to("out");

@@ -26,7 +26,8 @@ class GlobalTableDifferentialTest {
         }
     }
 
-    private static final class OurFill implements io.splashdam.streams.processor.api.Processor<String, String, Object, Object> {
+    private static final class OurFill
+            implements io.splashdam.streams.processor.api.Processor<String, String, Object, Object> {
         private io.splashdam.streams.state.KeyValueStore<String, String> store;
 
         @Override
@@ -65,7 +66,8 @@ class GlobalTableDifferentialTest {
         }
     }
 
-    private static final class OurAsk implements io.splashdam.streams.processor.api.FixedKeyProcessor<String, String, String> {
+    private static final class OurAsk
+            implements io.splashdam.streams.processor.api.FixedKeyProcessor<String, String, String> {
         private io.splashdam.streams.processor.api.FixedKeyProcessorContext<String, String> context;
         private io.splashdam.streams.state.KeyValueStore<String, String> store;
 
@@ -184,8 +186,8 @@ class GlobalTableDifferentialTest {
                                     b.addGlobalStore(
                                             io.splashdam.streams.state.Stores.keyValueStoreBuilder(
                                                     io.splashdam.streams.state.Stores.inMemoryKeyValueStore("filled"),
-                                                    io.splashdam.state.serde.Serdes.String(),
-                                                    io.splashdam.state.serde.Serdes.String()),
+                                                    org.apache.kafka.common.serialization.Serdes.String(),
+                                                    org.apache.kafka.common.serialization.Serdes.String()),
                                             "table",
                                             io.splashdam.streams.kstream.Consumed.<String, String>with(null, null),
                                             OurFill::new);

@@ -1,5 +1,6 @@
 package io.splashdam.oracle;
 
+import io.splashdam.streams.serde.SimpleSerde;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -31,8 +32,8 @@ class HandlerDifferentialTest {
     }
 
     /** A serde that can neither write nor read values with this word. */
-    static io.splashdam.state.serde.Serde<String> ours() {
-        return io.splashdam.state.serde.Serde.of(HandlerDifferentialTest::written, HandlerDifferentialTest::read);
+    static org.apache.kafka.common.serialization.Serde<String> ours() {
+        return SimpleSerde.of(HandlerDifferentialTest::written, HandlerDifferentialTest::read);
     }
 
     static org.apache.kafka.common.serialization.Serde<String> theirs() {
@@ -41,7 +42,8 @@ class HandlerDifferentialTest {
                 (topic, bytes) -> bytes == null ? null : read(bytes));
     }
 
-    static final io.splashdam.state.serde.Serde<String> OUR_STRING = io.splashdam.state.serde.Serdes.String();
+    static final org.apache.kafka.common.serialization.Serde<String> OUR_STRING =
+            org.apache.kafka.common.serialization.Serdes.String();
     static final org.apache.kafka.common.serialization.Serde<String> THEIR_STRING =
             org.apache.kafka.common.serialization.Serdes.String();
 

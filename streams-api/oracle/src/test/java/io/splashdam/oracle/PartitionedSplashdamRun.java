@@ -1,11 +1,9 @@
 package io.splashdam.oracle;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.testing.PartitionedDriver;
 import io.splashdam.engine.testing.PartitionedDriver.Piped;
-import io.splashdam.state.serde.Serdes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Runs a case with Splashdam and several partitions. */
 final class PartitionedSplashdamRun implements AutoCloseable {
@@ -42,7 +43,7 @@ final class PartitionedSplashdamRun implements AutoCloseable {
             List<Header> headers = new ArrayList<>();
             for (String header : step.headers()) {
                 String[] parts = header.split("=");
-                headers.add(new Header(parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
+                headers.add(new RecordHeader(parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
             }
             records.add(new Piped(bytes(step.key()), bytes(step.value()), step.timestampMs(), headers));
         }

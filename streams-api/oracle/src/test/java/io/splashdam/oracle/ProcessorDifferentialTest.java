@@ -1,6 +1,5 @@
 package io.splashdam.oracle;
 
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
 import io.splashdam.streams.processor.api.ContextualProcessor;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -199,7 +199,8 @@ class ProcessorDifferentialTest {
                         b -> {
                             b.<String, String>table("table", io.splashdam.streams.kstream.Materialized.as("table"));
                             b.<String, String>stream("in")
-                                    .processValues(OurLookup::new, io.splashdam.streams.kstream.Named.as("lookup"), "table")
+                                    .processValues(
+                                            OurLookup::new, io.splashdam.streams.kstream.Named.as("lookup"), "table")
                                     .to("out");
                         }),
                 new Case(

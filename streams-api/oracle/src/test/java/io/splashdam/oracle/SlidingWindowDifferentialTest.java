@@ -45,9 +45,10 @@ class SlidingWindowDifferentialTest {
                         .aggregate(
                                 () -> "",
                                 (k, v, a) -> a + v.charAt(0),
-                                io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
-                                                io.splashdam.state.serde.Serdes.String(),
-                                                io.splashdam.state.serde.Serdes.String())
+                                io.splashdam.streams.kstream.Materialized
+                                        .<String, String, io.splashdam.streams.processor.StateStore>with(
+                                                org.apache.kafka.common.serialization.Serdes.String(),
+                                                org.apache.kafka.common.serialization.Serdes.String())
                                         .withRetention(ofMillis(2 * differenceMs + 3_600_000)))
                         .toStream()
                         .to("out"));
@@ -70,8 +71,9 @@ class SlidingWindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceWithNoGrace(
-                                                ofMillis(200)))
+                                        .windowedBy(
+                                                io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceWithNoGrace(
+                                                        ofMillis(200)))
                                         .count()
                                         .toStream()
                                         .to("out")),

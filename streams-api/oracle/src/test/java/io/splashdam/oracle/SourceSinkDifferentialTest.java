@@ -128,12 +128,13 @@ class SourceSinkDifferentialTest {
                         b -> {
                             var t = b.<String, String>table(
                                     "right",
-                                    io.splashdam.streams.kstream.Consumed.<String, String>with((record, time) -> record.value()
-                                                    == null
-                                            ? time
-                                            : record.timestamp() % 7 == 0
-                                                    ? -1
-                                                    : record.timestamp() - ((String) record.value()).length() * 10L));
+                                    io.splashdam.streams.kstream.Consumed.<String, String>with((record, time) ->
+                                            record.value() == null
+                                                    ? time
+                                                    : record.timestamp() % 7 == 0
+                                                            ? -1
+                                                            : record.timestamp()
+                                                                    - ((String) record.value()).length() * 10L));
                             b.<String, String>stream(
                                             "left",
                                             io.splashdam.streams.kstream.Consumed.<String, String>with(
@@ -232,7 +233,8 @@ class SourceSinkDifferentialTest {
                             b.<String, String>stream(
                                             "in",
                                             io.splashdam.streams.kstream.Consumed.<String, String>with(
-                                                    new io.splashdam.streams.processor.UsePartitionTimeOnInvalidTimestamp()))
+                                                    new io.splashdam.streams.processor
+                                                            .UsePartitionTimeOnInvalidTimestamp()))
                                     .mapValues(v -> "<" + v)
                                     .to("out");
                         }),
@@ -250,7 +252,8 @@ class SourceSinkDifferentialTest {
                         },
                         b -> {
                             var first = b.<String, String>stream("in").mapValues(v -> "1" + v);
-                            var second = b.<String, String>stream("in", io.splashdam.streams.kstream.Consumed.as("again"))
+                            var second = b.<String, String>stream(
+                                            "in", io.splashdam.streams.kstream.Consumed.as("again"))
                                     .filter((k, v) -> v != null);
                             b.<String, String>stream("in")
                                     .selectKey((k, v) -> v)

@@ -1,7 +1,5 @@
 package io.splashdam.oracle;
 
-import io.splashdam.engine.operator.Header;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TestOutputTopic;
@@ -19,6 +17,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Runs a case with Splashdam. */
 final class SplashdamRun {
@@ -59,7 +60,7 @@ final class SplashdamRun {
                 List<Header> headers = new ArrayList<>();
                 for (String header : step.headers()) {
                     String[] parts = header.split("=");
-                    headers.add(new Header(parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
+                    headers.add(new RecordHeader(parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
                 }
                 inputs.get(step.topic()).pipeInput(step.key(), step.value(), step.timestampMs(), headers);
                 if (step.wallClockMs() > 0) {
@@ -85,7 +86,7 @@ final class SplashdamRun {
             TestRecord<byte[], byte[]> record = output.readRecord();
             List<String> headers = new ArrayList<>();
             record.headers().forEach(header -> Oracle.addHeader(headers, header.key(), header.value()));
-            records.add(Oracle.line(record.key(), record.value(), record.timestampMs(), headers));
+            records.add(Oracle.line(record.key(), record.value(), record.timestamp(), headers));
         }
         return records;
     }

@@ -89,7 +89,8 @@ class StatelessDifferentialTest {
                                             io.splashdam.streams.kstream.Branched.withConsumer(s -> s.to("b")))
                                     .branch(
                                             (k, v) -> v.startsWith("c"),
-                                            io.splashdam.streams.kstream.Branched.withFunction(s -> s.mapValues(v -> v + "?"), "c"))
+                                            io.splashdam.streams.kstream.Branched.withFunction(
+                                                    s -> s.mapValues(v -> v + "?"), "c"))
                                     .defaultBranch();
                             parts.get("by-a")
                                     .merge(parts.get("by-0"))

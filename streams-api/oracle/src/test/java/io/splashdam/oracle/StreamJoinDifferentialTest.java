@@ -79,10 +79,10 @@ class StreamJoinDifferentialTest {
                                             s.join(
                                                             s,
                                                             (l, r) -> l + "+" + r,
-                                                            io.splashdam.streams.kstream.JoinWindows.ofTimeDifferenceWithNoGrace(
-                                                                    ofMillis(50)),
-                                                            io.splashdam.streams.kstream.StreamJoined.<String, String, String>as(
-                                                                            "stored")
+                                                            io.splashdam.streams.kstream.JoinWindows
+                                                                    .ofTimeDifferenceWithNoGrace(ofMillis(50)),
+                                                            io.splashdam.streams.kstream.StreamJoined
+                                                                    .<String, String, String>as("stored")
                                                                     .withName("joined"))
                                                     .to("out");
                                         })

@@ -59,7 +59,8 @@ class SuppressDifferentialTest {
                                                 ofMillis(90), ofMillis(30)))
                                         .count()
                                         .suppress(io.splashdam.streams.kstream.Suppressed.untilWindowCloses(
-                                                        io.splashdam.streams.kstream.Suppressed.BufferConfig.unbounded())
+                                                        io.splashdam.streams.kstream.Suppressed.BufferConfig
+                                                                .unbounded())
                                                 .withName("final"))
                                         .toStream()
                                         .to("out")),
@@ -75,7 +76,8 @@ class SuppressDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>table("in")
                                         .suppress(io.splashdam.streams.kstream.Suppressed.untilTimeLimit(
-                                                ofMillis(120), io.splashdam.streams.kstream.Suppressed.BufferConfig.maxRecords(3)))
+                                                ofMillis(120),
+                                                io.splashdam.streams.kstream.Suppressed.BufferConfig.maxRecords(3)))
                                         .groupBy((k, v) -> io.splashdam.streams.KeyValue.pair(v.substring(0, 1), v))
                                         .aggregate(() -> "", (k, v, a) -> a + "+" + v, (k, v, a) -> a + "-" + v)
                                         .toStream()

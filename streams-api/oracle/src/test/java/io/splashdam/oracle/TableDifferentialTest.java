@@ -1,8 +1,8 @@
 package io.splashdam.oracle;
 
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -81,7 +81,8 @@ class TableDifferentialTest {
                                 .mapValues(v -> v + "!", io.splashdam.streams.kstream.Materialized.as("m"))
                                 .filter(
                                         (k, v) -> v.length() > 3,
-                                        io.splashdam.streams.kstream.Materialized.with(Serdes.String(), Serdes.String()))
+                                        io.splashdam.streams.kstream.Materialized.with(
+                                                Serdes.String(), Serdes.String()))
                                 .toStream()
                                 .to("out")),
                 Case.of(
@@ -110,7 +111,8 @@ class TableDifferentialTest {
                             grouped.aggregate(
                                             () -> 0L,
                                             (k, v, sum) -> v.startsWith("c") ? null : sum + v.length(),
-                                            io.splashdam.streams.kstream.Materialized.with(Serdes.String(), Serdes.Long()))
+                                            io.splashdam.streams.kstream.Materialized.with(
+                                                    Serdes.String(), Serdes.Long()))
                                     .toStream()
                                     .to("sums");
                         }),
@@ -174,7 +176,8 @@ class TableDifferentialTest {
                                             () -> 100L,
                                             (k, v, s) -> s + v,
                                             (k, v, s) -> s - v < 90 ? null : s - v,
-                                            io.splashdam.streams.kstream.Materialized.with(Serdes.String(), Serdes.Long()))
+                                            io.splashdam.streams.kstream.Materialized.with(
+                                                    Serdes.String(), Serdes.Long()))
                                     .toStream()
                                     .to("other");
                         }),
@@ -194,8 +197,11 @@ class TableDifferentialTest {
                                 .count()
                                 .groupBy(
                                         (k, n) -> KeyValue.pair("n" + n % 4, n),
-                                        io.splashdam.streams.kstream.Grouped.with("again", Serdes.String(), Serdes.Long()))
-                                .count(io.splashdam.streams.kstream.Named.as("tally"), io.splashdam.streams.kstream.Materialized.as("tallies"))
+                                        io.splashdam.streams.kstream.Grouped.with(
+                                                "again", Serdes.String(), Serdes.Long()))
+                                .count(
+                                        io.splashdam.streams.kstream.Named.as("tally"),
+                                        io.splashdam.streams.kstream.Materialized.as("tallies"))
                                 .toStream()
                                 .to("out")),
                 Case.of(

@@ -36,8 +36,9 @@ class TableJoinDifferentialTest {
                 b -> {
                     var left = b.<String, String>table("left");
                     var right = b.<String, String>table("right").mapValues(v -> "<" + v + ">");
-                    var stored = io.splashdam.streams.kstream.Materialized.<String, String, Object>as("joined")
-                            .withValueSerde(io.splashdam.state.serde.Serdes.String());
+                    var stored = io.splashdam.streams.kstream.Materialized
+                            .<String, String, io.splashdam.streams.processor.StateStore>as("joined")
+                            .withValueSerde(org.apache.kafka.common.serialization.Serdes.String());
                     io.splashdam.streams.kstream.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
                     var joined = switch (kind) {
                         case "inner" -> isStored ? left.join(right, join, stored) : left.join(right, join);

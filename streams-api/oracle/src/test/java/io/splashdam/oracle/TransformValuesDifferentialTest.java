@@ -1,9 +1,9 @@
 package io.splashdam.oracle;
 
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,7 +78,8 @@ class TransformValuesDifferentialTest {
     }
 
     /** The same for Splashdam. */
-    static final class OurSuffix implements io.splashdam.streams.kstream.ValueTransformerWithKey<String, String, String> {
+    static final class OurSuffix
+            implements io.splashdam.streams.kstream.ValueTransformerWithKey<String, String, String> {
         @Override
         public void init(io.splashdam.streams.processor.ProcessorContext context) {}
 

@@ -1,6 +1,5 @@
 package io.splashdam.oracle;
 
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.state.Stores;
@@ -8,6 +7,7 @@ import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedRecord;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

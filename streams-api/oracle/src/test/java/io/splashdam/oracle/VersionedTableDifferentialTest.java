@@ -1,11 +1,11 @@
 package io.splashdam.oracle;
 
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.state.Stores;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,8 @@ class VersionedTableDifferentialTest {
         return org.apache.kafka.streams.kstream.Materialized.as(name);
     }
 
-    private static <V> Materialized<String, V, Object> ours(String name) {
+    private static <V> Materialized<String, V, io.splashdam.streams.state.KeyValueStore<Bytes, byte[]>> ours(
+            String name) {
         return Materialized.as(Stores.persistentVersionedKeyValueStore(name, RETENTION));
     }
 

@@ -30,7 +30,8 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeWithNoGrace(ofMillis(100)))
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeWithNoGrace(
+                                                ofMillis(100)))
                                         .count()
                                         .toStream()
                                         .to("out")),
@@ -58,8 +59,8 @@ class WindowDifferentialTest {
                                                 () -> "",
                                                 (k, v, a) -> a.length() > 12 ? null : a + v,
                                                 io.splashdam.streams.kstream.Materialized.with(
-                                                        io.splashdam.state.serde.Serdes.String(),
-                                                        io.splashdam.state.serde.Serdes.String()))
+                                                        org.apache.kafka.common.serialization.Serdes.String(),
+                                                        org.apache.kafka.common.serialization.Serdes.String()))
                                         .toStream()
                                         .to("out")),
                         Case.of(
@@ -86,8 +87,8 @@ class WindowDifferentialTest {
                                         .to(
                                                 "out",
                                                 io.splashdam.streams.kstream.Produced.with(
-                                                        io.splashdam.state.serde.Serdes.String(),
-                                                        io.splashdam.state.serde.Serdes.Long()))),
+                                                        org.apache.kafka.common.serialization.Serdes.String(),
+                                                        org.apache.kafka.common.serialization.Serdes.Long()))),
                         onClose("tumbling on close", 100, 100, 0),
                         onClose("hopping on close", 120, 50, 30),
                         Case.of(
@@ -113,9 +114,10 @@ class WindowDifferentialTest {
                                         .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                                 ofMillis(90), ofMillis(40)))
                                         .emitStrategy(io.splashdam.streams.kstream.EmitStrategy.onWindowClose())
-                                        .count(io.splashdam.streams.kstream.Materialized.<String, Long, Object>with(
-                                                        io.splashdam.state.serde.Serdes.String(),
-                                                        io.splashdam.state.serde.Serdes.Long())
+                                        .count(io.splashdam.streams.kstream.Materialized
+                                                .<String, Long, io.splashdam.streams.processor.StateStore>with(
+                                                        org.apache.kafka.common.serialization.Serdes.String(),
+                                                        org.apache.kafka.common.serialization.Serdes.Long())
                                                 .withRetention(LONG))
                                         .toStream()
                                         .to("out")),
@@ -139,16 +141,17 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeWithNoGrace(ofMillis(150)))
+                                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeWithNoGrace(
+                                                ofMillis(150)))
                                         .count(io.splashdam.streams.kstream.Materialized.with(
-                                                io.splashdam.state.serde.Serdes.String(),
-                                                io.splashdam.state.serde.Serdes.Long()))
+                                                org.apache.kafka.common.serialization.Serdes.String(),
+                                                org.apache.kafka.common.serialization.Serdes.Long()))
                                         .filter((k, n) -> n % 3 > 0)
                                         .groupBy(
                                                 (k, n) -> io.splashdam.streams.KeyValue.pair(k.key(), n),
                                                 io.splashdam.streams.kstream.Grouped.with(
-                                                        io.splashdam.state.serde.Serdes.String(),
-                                                        io.splashdam.state.serde.Serdes.Long()))
+                                                        org.apache.kafka.common.serialization.Serdes.String(),
+                                                        org.apache.kafka.common.serialization.Serdes.Long()))
                                         .aggregate(() -> "", (k, n, a) -> a + "+" + n, (k, n, a) -> a + "-" + n)
                                         .toStream()
                                         .to("out")),
@@ -207,29 +210,37 @@ class WindowDifferentialTest {
                                             .groupByKey();
                                     var right = b.<String, String>stream("right", ours())
                                             .groupByKey();
-                                    var w = io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(ofMillis(200), ofMillis(20));
+                                    var w = io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
+                                            ofMillis(200), ofMillis(20));
                                     left.windowedBy(w)
-                                            .count(io.splashdam.streams.kstream.Materialized.<String, Long, Object>with(null, null)
+                                            .count(io.splashdam.streams.kstream.Materialized
+                                                    .<String, Long, io.splashdam.streams.processor.StateStore>with(
+                                                            null, null)
                                                     .withRetention(LONG))
                                             .outerJoin(
                                                     right.windowedBy(w)
-                                                            .count(
-                                                                    io.splashdam.streams.kstream.Materialized
-                                                                            .<String, Long, Object>with(null, null)
-                                                                            .withRetention(LONG)),
+                                                            .count(io.splashdam.streams.kstream.Materialized
+                                                                    .<String, Long,
+                                                                            io.splashdam.streams.processor.StateStore>
+                                                                            with(null, null)
+                                                                    .withRetention(LONG)),
                                                     (l, r) -> l + "/" + r)
                                             .toStream()
                                             .to("windows");
-                                    var s = io.splashdam.streams.kstream.SessionWindows.ofInactivityGapWithNoGrace(ofMillis(50));
+                                    var s = io.splashdam.streams.kstream.SessionWindows.ofInactivityGapWithNoGrace(
+                                            ofMillis(50));
                                     left.windowedBy(s)
-                                            .count(io.splashdam.streams.kstream.Materialized.<String, Long, Object>with(null, null)
+                                            .count(io.splashdam.streams.kstream.Materialized
+                                                    .<String, Long, io.splashdam.streams.processor.StateStore>with(
+                                                            null, null)
                                                     .withRetention(LONG))
                                             .leftJoin(
                                                     right.windowedBy(s)
-                                                            .count(
-                                                                    io.splashdam.streams.kstream.Materialized
-                                                                            .<String, Long, Object>with(null, null)
-                                                                            .withRetention(LONG)),
+                                                            .count(io.splashdam.streams.kstream.Materialized
+                                                                    .<String, Long,
+                                                                            io.splashdam.streams.processor.StateStore>
+                                                                            with(null, null)
+                                                                    .withRetention(LONG)),
                                                     (l, r) -> l + "/" + r)
                                             .toStream()
                                             .to("sessions");
@@ -265,9 +276,12 @@ class WindowDifferentialTest {
                                         .to("out"),
                                 b -> b.<String, String>stream("in", ours())
                                         .groupByKey()
-                                        .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapWithNoGrace(
-                                                ofMillis(150)))
-                                        .reduce((a, v) -> a + "," + v, io.splashdam.streams.kstream.Materialized.as("r"))
+                                        .windowedBy(
+                                                io.splashdam.streams.kstream.SessionWindows.ofInactivityGapWithNoGrace(
+                                                        ofMillis(150)))
+                                        .reduce(
+                                                (a, v) -> a + "," + v,
+                                                io.splashdam.streams.kstream.Materialized.as("r"))
                                         .toStream()
                                         .to("out")),
                         Case.of(
@@ -295,8 +309,8 @@ class WindowDifferentialTest {
                                                 (k, v, a) -> a + v,
                                                 (k, a, o) -> a + "|" + o,
                                                 io.splashdam.streams.kstream.Materialized.with(
-                                                        io.splashdam.state.serde.Serdes.String(),
-                                                        io.splashdam.state.serde.Serdes.String()))
+                                                        org.apache.kafka.common.serialization.Serdes.String(),
+                                                        org.apache.kafka.common.serialization.Serdes.String()))
                                         .toStream()
                                         .to("out")))
                 .map(c -> c.with(SPREAD));
@@ -329,14 +343,16 @@ class WindowDifferentialTest {
                         .to("out"),
                 b -> b.<String, String>stream("in", ours())
                         .groupByKey()
-                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(ofMillis(sizeMs), ofMillis(graceMs))
+                        .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
+                                        ofMillis(sizeMs), ofMillis(graceMs))
                                 .advanceBy(ofMillis(advanceMs)))
                         .emitStrategy(io.splashdam.streams.kstream.EmitStrategy.onWindowClose())
                         .reduce(
                                 (a, v) -> v == null ? a : a + v,
-                                io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
-                                                io.splashdam.state.serde.Serdes.String(),
-                                                io.splashdam.state.serde.Serdes.String())
+                                io.splashdam.streams.kstream.Materialized
+                                        .<String, String, io.splashdam.streams.processor.StateStore>with(
+                                                org.apache.kafka.common.serialization.Serdes.String(),
+                                                org.apache.kafka.common.serialization.Serdes.String())
                                         .withRetention(LONG))
                         .toStream()
                         .to("out"));
@@ -350,7 +366,8 @@ class WindowDifferentialTest {
 
     static io.splashdam.streams.kstream.Consumed<String, String> ours() {
         return io.splashdam.streams.kstream.Consumed.with(
-                io.splashdam.state.serde.Serdes.String(), io.splashdam.state.serde.Serdes.String());
+                org.apache.kafka.common.serialization.Serdes.String(),
+                org.apache.kafka.common.serialization.Serdes.String());
     }
 
     @Test
@@ -377,11 +394,12 @@ class WindowDifferentialTest {
                                 .filter((k, v) -> v != null)
                                 .groupBy(
                                         (k, v) -> v.substring(0, 1),
-                                        new io.splashdam.streams.kstream.Grouped<>(
-                                                io.splashdam.streams.kstream.Named.as("by-letter"),
-                                                io.splashdam.state.serde.Serdes.String(),
-                                                io.splashdam.state.serde.Serdes.String()))
-                                .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(ofMillis(200), ofMillis(50)))
+                                        io.splashdam.streams.kstream.Grouped.with(
+                                                "by-letter",
+                                                org.apache.kafka.common.serialization.Serdes.String(),
+                                                org.apache.kafka.common.serialization.Serdes.String()))
+                                .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
+                                        ofMillis(200), ofMillis(50)))
                                 .reduce(
                                         (a, v) -> a + v,
                                         io.splashdam.streams.kstream.Named.as("reduce"),

@@ -43,8 +43,9 @@ class WindowedCogroupDifferentialTest {
                                             java.time.Duration.ofMillis(100), java.time.Duration.ofMillis(60)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
-                                                            null, io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>with(
+                                                            null, org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -104,8 +105,11 @@ class WindowedCogroupDifferentialTest {
                                     .aggregate(
                                             () -> "",
                                             io.splashdam.streams.kstream.Named.as("both"),
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                    .withValueSerde(io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>as(
+                                                            "kept")
+                                                    .withValueSerde(
+                                                            org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -150,8 +154,9 @@ class WindowedCogroupDifferentialTest {
                                             .advanceBy(java.time.Duration.ofMillis(40)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
-                                                            null, io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>with(
+                                                            null, org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -213,8 +218,11 @@ class WindowedCogroupDifferentialTest {
                                     .aggregate(
                                             () -> "",
                                             io.splashdam.streams.kstream.Named.as("both"),
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                    .withValueSerde(io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>as(
+                                                            "kept")
+                                                    .withValueSerde(
+                                                            org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -258,8 +266,9 @@ class WindowedCogroupDifferentialTest {
                                             java.time.Duration.ofMillis(80), java.time.Duration.ofMillis(50)))
                                     .aggregate(
                                             () -> "",
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
-                                                            null, io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>with(
+                                                            null, org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -320,8 +329,11 @@ class WindowedCogroupDifferentialTest {
                                     .aggregate(
                                             () -> "",
                                             io.splashdam.streams.kstream.Named.as("both"),
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                    .withValueSerde(io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>as(
+                                                            "kept")
+                                                    .withValueSerde(
+                                                            org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -366,8 +378,9 @@ class WindowedCogroupDifferentialTest {
                                     .aggregate(
                                             () -> "",
                                             (k, x, y) -> x + "|" + y,
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>with(
-                                                            null, io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>with(
+                                                            null, org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null
@@ -429,8 +442,11 @@ class WindowedCogroupDifferentialTest {
                                             () -> "",
                                             (k, x, y) -> x + "|" + y,
                                             io.splashdam.streams.kstream.Named.as("both"),
-                                            io.splashdam.streams.kstream.Materialized.<String, String, Object>as("kept")
-                                                    .withValueSerde(io.splashdam.state.serde.Serdes.String())
+                                            io.splashdam.streams.kstream.Materialized
+                                                    .<String, String, io.splashdam.streams.processor.StateStore>as(
+                                                            "kept")
+                                                    .withValueSerde(
+                                                            org.apache.kafka.common.serialization.Serdes.String())
                                                     .withRetention(java.time.Duration.ofSeconds(30)))
                                     .toStream((w, v) -> w == null
                                             ? null

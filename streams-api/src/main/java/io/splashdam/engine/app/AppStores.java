@@ -80,7 +80,7 @@ final class AppStores implements StoreOpener {
     public void onRestored(TaskId task, String store, ChangelogRestore.Outcome outcome) {
         positions.reached(new StorePositions.TaskStore(task, store), changelog(task, store), outcome.plan());
         if (!(outcome.plan() instanceof RestorePlan.Complete)) {
-            restoreListener.onRestoreEnd(changelog(task, store), store, outcome.records());
+            restoreListener.onRestoreEnd(KafkaPartitions.of(changelog(task, store)), store, outcome.records());
         }
         log.info(
                 "Application {}, task {}: store {} is up to date after restoring {} records",

@@ -94,7 +94,7 @@ public final class AppThreads {
     /**
      * Opens the state directory and creates the repartition topics and the threads, without starting them.
      *
-     * @throws StartFailure if a topic is missing or another instance is running
+     * @throws io.splashdam.engine.runtime.StartFailure if a topic is missing or another instance is running
      */
     public void prepare() {
         StartChecks.expectNoConnectors(topology);
@@ -285,7 +285,7 @@ public final class AppThreads {
         Set<TaskId> followed = followed();
         Set<ThreadMetadata> all = new HashSet<>();
         for (StreamThread thread : threads) {
-            all.add(new ThreadMetadata(
+            all.add(new ThreadDescription(
                     thread.name(),
                     thread.hasEnded() ? "DEAD" : thread.isRunning() ? "RUNNING" : "STARTING",
                     tasks(thread.taskIds(), layout, committed),
@@ -308,14 +308,13 @@ public final class AppThreads {
     private Set<TaskMetadata> tasks(Set<TaskId> ids, GroupLayout layout, Map<TopicPartition, Long> committed) {
         Set<TaskMetadata> tasks = new HashSet<>();
         for (TaskId id : ids) {
-            Set<TopicPartition> inputs = Set.copyOf(layout.inputs(id));
-            Map<TopicPartition, Long> offsets = new HashMap<>();
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            for (TopicPartition input : inputs) {
-                offsets.put(input, committed.getOrDefault(input, -1L));
-                ends.put(input, logClient.endOffset(input));
+            var offsets = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
+            var ends = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
+            for (TopicPartition input : layout.inputs(id)) {
+                offsets.put(KafkaPartitions.of(input), committed.getOrDefault(input, -1L));
+                ends.put(KafkaPartitions.of(input), logClient.endOffset(input));
             }
-            tasks.add(new TaskMetadata(id, inputs, offsets, ends));
+            tasks.add(new TaskDescription(id, Set.copyOf(ends.keySet()), Map.copyOf(offsets), Map.copyOf(ends)));
         }
         return tasks;
     }

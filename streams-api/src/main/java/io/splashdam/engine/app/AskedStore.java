@@ -1,6 +1,6 @@
 package io.splashdam.engine.app;
 
-import io.splashdam.state.serde.Serde;
+import io.splashdam.engine.serde.Codec;
 
 /**
  * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.StorePage} reads
@@ -8,4 +8,4 @@ import io.splashdam.state.serde.Serde;
  *
  * @param windowSizeMs of a store of windows; else 0
  */
-public record AskedStore(String name, StoreOwner owner, Serde<?> key, Serde<?> value, long windowSizeMs) {}
+public record AskedStore(String name, StoreOwner owner, Codec<?> key, Codec<?> value, long windowSizeMs) {}

@@ -1,6 +1,7 @@
 package io.splashdam.engine.app;
 
-import io.splashdam.streams.SettingNames;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
@@ -14,9 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates exception handlers from settings whose values are {@code fail}, {@code continue} or a class name. */
-final class HandlerSettings {
-    private static final String KAFKAS = "org.apache.kafka.streams.errors.";
-    private static final String OURS = "io.splashdam.errors.";
+public final class HandlerSettings {
+    private static final String KAFKAS = "org.apache.kafka.streams";
+    private static final String OURS = KafkaStreams.class.getPackageName();
 
     private HandlerSettings() {}
 
@@ -25,7 +26,7 @@ final class HandlerSettings {
      *
      * @throws IllegalArgumentException if a class does not exist or does not implement the handler's interface
      */
-    static ExceptionHandlers of(Map<String, String> settings) {
+    static ExceptionHandlers of(Map<String, String> settings, Map<String, ?> asGiven) {
         ExceptionHandlers failing = ExceptionHandlers.failing();
         return new ExceptionHandlers(
                 handler(
@@ -46,7 +47,8 @@ final class HandlerSettings {
                         ProductionExceptionHandler.class,
                         failing.production(),
                         LogAndContinueProductionExceptionHandler::new),
-                settings.get("errors.dead.letter.queue.topic.name"));
+                settings.get("errors.dead.letter.queue.topic.name"),
+                asGiven);
     }
 
     private static <T> T handler(
@@ -64,16 +66,13 @@ final class HandlerSettings {
     static @Nullable TimestampExtractor timestampExtractor(@Nullable String chosen) {
         return chosen == null
                 ? null
-                : instantiate(
-                        SettingNames.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG,
-                        chosen.replace(
-                                "org.apache.kafka.streams.processor.", TimestampExtractor.class.getPackageName() + "."),
-                        TimestampExtractor.class);
+                : instantiate(StreamsConfig.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG, chosen, TimestampExtractor.class);
     }
 
-    private static <T> T instantiate(String key, String chosen, Class<T> kind) {
-        String name = chosen.startsWith(KAFKAS) ? OURS + chosen.substring(KAFKAS.length()) : chosen;
-        Class<?> found = loadClass(name);
+    /** Creates an instance of a class. The name of a class of Kafka Streams means the class of the same name here. */
+    public static <T> T instantiate(String key, String chosen, Class<T> kind) {
+        Class<?> ours = chosen.startsWith(KAFKAS) ? loadClass(OURS + chosen.substring(KAFKAS.length())) : null;
+        Class<?> found = ours != null ? ours : loadClass(chosen);
         if (found == null || !kind.isAssignableFrom(found)) {
             throw new IllegalArgumentException(key + "=" + chosen + ": "
                     + (found == null ? "there is no such class" : "is not a " + kind.getName())

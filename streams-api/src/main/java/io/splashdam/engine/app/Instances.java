@@ -1,6 +1,5 @@
 package io.splashdam.engine.app;
 
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.GroupLayout;
 import io.splashdam.engine.runtime.HostTasks;
 import io.splashdam.engine.topology.ProcessorTopology;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the assignment of tasks to instances with the metadata types of Kafka Streams. Immutable. */
@@ -32,7 +32,7 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
     }
 
     private StreamsMetadata of(HostTasks host) {
-        return new StreamsMetadata(
+        return new InstanceDescription(
                 info(host.server()),
                 stores(part -> part.isGlobal() || has(host.active(), part.of())),
                 inputs(host.active()),
@@ -64,11 +64,15 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
     }
 
     private static boolean has(Set<TaskId> tasks, SubTopology part) {
-        return tasks.stream().anyMatch(task -> task.subTopology() == part.id());
+        return tasks.stream().anyMatch(task -> task.subtopology() == part.id());
     }
 
     private Set<TopicPartition> inputs(Set<TaskId> tasks) {
-        return tasks.stream().map(layout::inputs).flatMap(Collection::stream).collect(Collectors.toSet());
+        return tasks.stream()
+                .map(layout::inputs)
+                .flatMap(Collection::stream)
+                .map(KafkaPartitions::of)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the sub-topology that owns a store, or null if the store is global or unknown. */
@@ -83,7 +87,7 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
 
     public int partitions(SubTopology part) {
         return (int) layout.tasks().stream()
-                .filter(task -> task.subTopology() == part.id())
+                .filter(task -> task.subtopology() == part.id())
                 .count();
     }
 

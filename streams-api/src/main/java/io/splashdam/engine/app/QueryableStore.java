@@ -1,27 +1,27 @@
 package io.splashdam.engine.app;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.KeyRanges;
 import io.splashdam.engine.stores.KeyValuePages;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the owner of a store, a page at a time, so that no question holds up processing for long. Any thread. */
 public final class QueryableStore<K, V> extends KeyRanges<K, V> {
     private final StoreOwner owner;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Codec<K> keySerde;
+    private final Codec<V> valueSerde;
     private final boolean isPrefixKept;
 
-    public QueryableStore(StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde) {
+    public QueryableStore(StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde) {
         this(owner, keySerde, valueSerde, false);
     }
 
     /** @param isPrefixKept true: the serde reads what lies before a value, too */
-    QueryableStore(StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde, boolean isPrefixKept) {
+    QueryableStore(StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde, boolean isPrefixKept) {
         super(keySerde);
         this.isPrefixKept = isPrefixKept;
         this.owner = owner;

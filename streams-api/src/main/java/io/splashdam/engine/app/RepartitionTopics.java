@@ -30,7 +30,8 @@ final class RepartitionTopics {
     private final Map<String, String> settings = new HashMap<>(SETTINGS);
 
     /** @param settings the application's topic settings, which override the defaults */
-    RepartitionTopics(ProcessorTopology topology, String applicationId, LogClient logClient, Map<String, String> settings) {
+    RepartitionTopics(
+            ProcessorTopology topology, String applicationId, LogClient logClient, Map<String, String> settings) {
         this.topology = topology;
         this.applicationId = applicationId;
         this.logClient = logClient;

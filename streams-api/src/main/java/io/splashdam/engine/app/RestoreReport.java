@@ -19,6 +19,7 @@ final class RestoreReport implements RestoreProgress {
     private final InstantSource clock;
     private long endOffset;
     private long loggedMs;
+    private long reportedRecords;
 
     RestoreReport(String store, TopicPartition changelog, StateRestoreListener listener, InstantSource clock) {
         this.store = store;
@@ -30,9 +31,10 @@ final class RestoreReport implements RestoreProgress {
     @Override
     public void onPlanned(RestorePlan plan) {
         loggedMs = clock.millis();
+        reportedRecords = 0;
         if (plan instanceof RestorePlan.Full full) {
             endOffset = full.to();
-            listener.onRestoreStart(changelog, store, full.from(), full.to(), full.reason());
+            listener.onRestoreStart(KafkaPartitions.of(changelog), store, full.from(), full.to(), full.reason());
             if (full.to() > full.from()) {
                 log.info(
                         "Store {}, {}: restoring from the beginning, offsets {} to {}: {}",
@@ -44,14 +46,15 @@ final class RestoreReport implements RestoreProgress {
             }
         } else if (plan instanceof RestorePlan.Tail tail) {
             endOffset = tail.to();
-            listener.onRestoreStart(changelog, store, tail.from(), tail.to(), "");
+            listener.onRestoreStart(KafkaPartitions.of(changelog), store, tail.from(), tail.to(), "");
             log.info("Store {}, {}: replaying offsets {} to {}", store, changelog, tail.from(), tail.to());
         }
     }
 
     @Override
     public void onRestored(long nextOffset, long recordsSoFar) {
-        listener.onBatchRestored(changelog, store, nextOffset, recordsSoFar);
+        listener.onBatchRestored(KafkaPartitions.of(changelog), store, nextOffset - 1, recordsSoFar - reportedRecords);
+        reportedRecords = recordsSoFar;
         long nowMs = clock.millis();
         if (nowMs - loggedMs >= LINE_EVERY_MS) {
             loggedMs = nowMs;

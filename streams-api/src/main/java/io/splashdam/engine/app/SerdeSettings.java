@@ -1,17 +1,16 @@
 package io.splashdam.engine.app;
 
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
-import io.splashdam.streams.AppConfig;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.ConfiguredSerde;
+import io.splashdam.streams.StreamsConfig;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the default serdes from settings whose values are a serde, a class or a class name. The names of Kafka's
- * built-in serdes are accepted too.
+ * Creates the default serdes from settings whose values are a serde, a class or a class name.
  */
 final class SerdeSettings {
-    private static final String KAFKAS = "org.apache.kafka.common.serialization.Serdes$";
 
     private SerdeSettings() {}
 
@@ -26,18 +25,27 @@ final class SerdeSettings {
             return (Serde<?>) chosen;
         }
         String name = chosen instanceof Class<?> type ? type.getName() : chosen.toString();
-        Serde<?> serde = instantiate(
-                key, name.startsWith(KAFKAS) ? Serdes.class.getName() + name.substring(KAFKAS.length() - 1) : name);
-        serde.configure(settings, key.equals(AppConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG));
+        Serde<?> serde = configured(key, name, settings);
+        // The engine replaces standard serdes, so that their instances do not matter.
+        return Codecs.forTopic(serde, "").usesHeaders()
+                ? new ConfiguredSerde<>(() -> configured(key, name, settings))
+                : serde;
+    }
+
+    // The topology determines the type.
+    @SuppressWarnings("unchecked")
+    private static Serde<Object> configured(String key, String name, Map<String, ?> settings) {
+        Serde<Object> serde = (Serde<Object>) instantiate(key, name);
+        serde.configure(settings, key.equals(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG));
         return serde;
     }
 
     private static Serde<?> instantiate(String key, String name) {
         Class<?> type = HandlerSettings.loadClass(name);
         if (type == null || !Serde.class.isAssignableFrom(type)) {
-            throw new IllegalArgumentException(key + "=" + name + ": "
-                    + (type == null ? "there is no such class" : "is not an io.splashdam.state.serde.Serde")
-                    + "; expected a serde of io.splashdam.state.serde.Serdes, or a class that implements Serde");
+            throw new IllegalArgumentException(
+                    key + "=" + name + ": " + (type == null ? "there is no such class" : "is not a serde")
+                            + "; expected a class that implements " + Serde.class.getName());
         }
         try {
             return (Serde<?>) type.getConstructor().newInstance();

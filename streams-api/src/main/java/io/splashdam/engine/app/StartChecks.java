@@ -27,7 +27,7 @@ final class StartChecks {
             for (SinkNode sink : part.sinks()) {
                 if (sink.topicExtractor() == null
                         && !topology.isRepartition(sink.topic())
-                        && logClient.partitionCount(sink.topic()) < 0) {
+                        && isMissing(sink.topic(), logClient)) {
                     throw new StartFailure("Topic " + sink.topic() + ", which " + sink.name()
                             + " writes, does not exist; create it before the application starts");
                 }
@@ -52,9 +52,14 @@ final class StartChecks {
         }
     }
 
+    /** Applications for Kafka Streams may rely on the automatic creation of the topics that they write. */
+    private static boolean isMissing(String topic, LogClient logClient) {
+        return logClient.partitionCount(topic) < 0 && !(Artifact.IS_RELOCATED && logClient.autoCreate(topic));
+    }
+
     private static void checkDeadLetters(AppConfig config, LogClient logClient) {
         String topic = config.handlers().deadLetterTopic();
-        if (topic != null && logClient.partitionCount(topic) < 0) {
+        if (topic != null && isMissing(topic, logClient)) {
             throw new StartFailure("Topic " + topic
                     + ", which errors.dead.letter.queue.topic.name specifies, does not exist; create it before the"
                     + " application starts");

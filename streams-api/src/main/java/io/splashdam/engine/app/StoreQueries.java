@@ -1,8 +1,9 @@
 package io.splashdam.engine.app;
 
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.stores.StoreView;
 import io.splashdam.engine.stores.StoreViews;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.StoreQueryParameters;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.errors.InvalidStateStorePartitionException;
@@ -31,10 +32,10 @@ public final class StoreQueries {
         StoreOwner owner = wanted.partition() == null
                 ? store.owner()
                 : OnePartition.of(store.name(), store.owner(), wanted.partition());
-        Serde<Object> keys = (Serde<Object>) store.key();
-        Serde<Object> values = (Serde<Object>) store.value();
+        Codec<Object> keys = (Codec<Object>) store.key();
+        Codec<Object> values = (Codec<Object>) store.value();
         return (T)
-                switch (wanted.queryableStoreType().kind()) {
+                switch (((StoreView<?>) wanted.queryableStoreType()).kind()) {
                     case KEY_VALUE -> new QueryableStore<>(owner, keys, values);
                     case TIMESTAMPED_KEY_VALUE ->
                         new QueryableStore<>(owner, keys, StoreViews.timestamped(values), true);

@@ -6,9 +6,10 @@ import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.SettingNames;
 import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -16,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +55,8 @@ public final class StreamsSettings {
             "default.value.serde",
             "default.timestamp.extractor",
             "dsl.store.suppliers.class",
+            "default.client.supplier",
+            "cache.max.bytes.buffering",
             "application.server",
             "state.server.login.required",
             // Not used with an embedded broker.
@@ -66,7 +71,10 @@ public final class StreamsSettings {
             "buffered.records.per.partition",
             "built.in.metrics.version",
             "dsl.store.format",
+            "default.interactive.query.isolation.level",
             "enable.metrics.push",
+            "enable.transactional.statestores",
+            "ensure.explicit.internal.resource.naming",
             "group.protocol",
             "log.summary.interval.ms",
             "max.task.idle.ms",
@@ -83,6 +91,7 @@ public final class StreamsSettings {
             "rocksdb.config.setter",
             "state.cleanup.delay.ms",
             "state.cleanup.dir.max.age.ms",
+            "statestore.uncommitted.max.bytes",
             "task.assignor.class",
             "task.timeout.ms",
             "topology.optimization",
@@ -90,7 +99,7 @@ public final class StreamsSettings {
             "windowstore.changelog.additional.retention.ms");
 
     /** Settings that are rejected, because ignoring them would change the results or their destination. */
-    private static final Set<String> REFUSED = Set.of("default.client.supplier", "processor.wrapper.class");
+    private static final Set<String> REFUSED = Set.of("processor.wrapper.class");
 
     /** An unknown name is treated as a typing error if its edit distance to a known one is below this limit. */
     private static final int MISTYPED_BELOW = 5;
@@ -112,6 +121,7 @@ public final class StreamsSettings {
             properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
         }
         settings.forEach((name, value) -> all.put(name.toString(), value));
+        all.values().removeIf(Objects::isNull);
         return new StreamsSettings(all);
     }
 
@@ -122,27 +132,37 @@ public final class StreamsSettings {
             throw new IllegalArgumentException("application.id is missing: expected the name of the application");
         }
         AppConfig byDefault = AppConfig.of(id);
+        ProcessingGuarantee guarantee = guarantee("processing.guarantee");
+        long commitIntervalMs = number(
+                "commit.interval.ms",
+                guarantee == ProcessingGuarantee.EXACTLY_ONCE
+                        ? Artifact.EXACTLY_ONCE_COMMIT_INTERVAL_MS
+                        : Artifact.DEFAULTS.commitIntervalMs());
+        TimestampExtractor extractor = HandlerSettings.timestampExtractor(settings.get("default.timestamp.extractor"));
+        if (extractor instanceof Configurable configurable) {
+            configurable.configure(asGiven);
+        }
         return new AppConfig(
                 id,
                 Path.of(settings.getOrDefault("state.dir", byDefault.stateDir().toString())),
                 store(byDefault.store()),
-                choice("processing.guarantee", byDefault.guarantee()),
-                number("commit.interval.ms", byDefault.commitIntervalMs()),
+                guarantee,
+                commitIntervalMs,
                 number("commit.idle.interval.ms", number("commit.interval.ms", byDefault.idleCommitIntervalMs())),
-                bytes("statestore.cache.max.bytes", byDefault.maxCacheBytes()),
+                bytes("statestore.cache.max.bytes", bytes("cache.max.bytes.buffering", Artifact.DEFAULTS.cacheBytes())),
                 bytes("commit.max.bytes", byDefault.maxCommitBytes()),
                 bytes("state.memory", byDefault.stateMemoryBytes()),
                 number("state.flush.interval.ms", byDefault.stateFlushIntervalMs()),
                 choice("auto.offset.reset", byDefault.offsetReset()),
                 exchange(),
                 number("repartition.purge.interval.ms", byDefault.purgeIntervalMs()),
-                HandlerSettings.of(settings),
+                HandlerSettings.of(settings, asGiven),
                 NumericSetting.int32(
                         "num.standby.replicas", settings.get("num.standby.replicas"), byDefault.standbyReplicas()),
                 NumericSetting.int32("num.stream.threads", settings.get("num.stream.threads"), byDefault.threads()),
                 SerdeSettings.serde("default.key.serde", asGiven),
                 SerdeSettings.serde("default.value.serde", asGiven),
-                HandlerSettings.timestampExtractor(settings.get("default.timestamp.extractor")),
+                extractor,
                 new HashMap<>(asGiven));
     }
 
@@ -152,9 +172,12 @@ public final class StreamsSettings {
         }
         if (WITHOUT_MEANING.contains(key)) {
             log.warn("{} has no effect here", key);
-        } else if (!KNOWN.contains(key) && !key.startsWith(SettingNames.TOPIC_PREFIX)) {
+        } else if (!KNOWN.contains(key) && !key.startsWith(StreamsConfig.TOPIC_PREFIX)) {
             String nearest = NearestKey.find(key, KNOWN, Math.min(MISTYPED_BELOW, key.length() / 3));
-            if (nearest != null) {
+            if (nearest != null && Artifact.IS_RELOCATED) {
+                // Kafka Streams accepts every name.
+                log.warn("{} is not a setting; did you mean {}?", key, nearest);
+            } else if (nearest != null) {
                 throw new IllegalArgumentException(key + " is not a setting; did you mean " + nearest + "?");
             }
             log.debug("{} is for Kafka's clients, or the application's own", key);
@@ -194,8 +217,8 @@ public final class StreamsSettings {
         };
     }
 
-    private ProcessingGuarantee choice(String key, ProcessingGuarantee byDefault) {
-        String text = settings.getOrDefault(key, byDefault.name());
+    private ProcessingGuarantee guarantee(String key) {
+        String text = settings.getOrDefault(key, Artifact.DEFAULTS.guarantee());
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "exactly_once", "exactly_once_v2" -> ProcessingGuarantee.EXACTLY_ONCE;
             case "at_least_once" -> ProcessingGuarantee.AT_LEAST_ONCE;

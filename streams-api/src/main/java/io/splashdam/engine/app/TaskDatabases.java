@@ -4,6 +4,7 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StateDirectory;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.DamagedStateException;
@@ -12,13 +13,12 @@ import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,11 +76,11 @@ final class TaskDatabases {
 
     private static @Nullable String format(@Nullable Serde<?> chosen, @Nullable Serde<?> byDefault) {
         Serde<?> serde = chosen != null ? chosen : byDefault;
-        return serde == null ? null : Serdes.format(serde);
+        return serde == null ? null : Codecs.format(serde);
     }
 
     private String consequences(TaskId task, List<StoreSpec> specs) {
-        if (topology.globals().stream().anyMatch(part -> part.id() == task.subTopology())) {
+        if (topology.globals().stream().anyMatch(part -> part.id() == task.subtopology())) {
             return "the global store is filled again from its topic";
         }
         List<String> stores = new ArrayList<>();

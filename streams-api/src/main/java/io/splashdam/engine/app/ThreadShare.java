@@ -60,7 +60,7 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
     Set<TaskId> tasksAmong(Set<TaskId> all) {
         return all.stream()
                 .filter(task ->
-                        has(task.partition()) && group.stream().anyMatch(part -> part.id() == task.subTopology()))
+                        has(task.partition()) && group.stream().anyMatch(part -> part.id() == task.subtopology()))
                 .collect(Collectors.toSet());
     }
 

@@ -1,10 +1,10 @@
 package io.splashdam.engine.app;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.WindowEntries;
 import io.splashdam.engine.stores.WindowedViews;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.util.function.Function;
@@ -14,19 +14,19 @@ public final class WindowedQueries {
     private WindowedQueries() {}
 
     public static <K, V> ReadOnlyWindowStore<K, V> windows(
-            StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde, long windowSizeMs) {
+            StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde, long windowSizeMs) {
         return windows(owner, keySerde, valueSerde, windowSizeMs, false);
     }
 
     /** @param isPrefixKept true: the serde reads what lies before a value, too */
     static <K, V> ReadOnlyWindowStore<K, V> windows(
-            StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde, long windowSizeMs, boolean isPrefixKept) {
+            StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde, long windowSizeMs, boolean isPrefixKept) {
         return WindowedViews.windows(
                 new WindowEntries<>(owner.partitions(), asked(owner), keySerde, valueSerde, windowSizeMs, isPrefixKept),
                 key -> PartitionHash.partition(key, 0, key.length, owner.partitions()));
     }
 
-    public static <K, V> ReadOnlySessionStore<K, V> sessions(StoreOwner owner, Serde<K> keySerde, Serde<V> valueSerde) {
+    public static <K, V> ReadOnlySessionStore<K, V> sessions(StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde) {
         return WindowedViews.sessions(
                 new WindowEntries<>(owner.partitions(), asked(owner), keySerde, valueSerde, -1),
                 key -> PartitionHash.partition(key, 0, key.length, owner.partitions()));

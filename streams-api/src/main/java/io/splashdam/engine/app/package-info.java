@@ -1,12 +1,8 @@
 /**
- * Starts, monitors, queries and stops an application, which runs a topology on a log.
+ * Creates and stops the threads of an application, parses its settings, and runs queries on its stores.
  *
- * <pre>
- *   new StreamsApp(topology, config, Embedded.on(splashdam))   CREATED ─► REBALANCING ─► RUNNING ─► PENDING_SHUTDOWN ─► NOT_RUNNING
- *                                                                              └────────────┴─► ERROR
- * </pre>
- *
- * <p>The lifecycle state is guarded by the application's lock. All other state is owned by the stream threads.
+ * <p>{@link io.splashdam.streams.StreamsApp} calls this package under its lock. All other state is owned by the
+ * stream threads.
  */
 @NullMarked
 package io.splashdam.engine.app;

@@ -12,8 +12,8 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.TaskThread;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.AsyncFailure;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
@@ -26,6 +26,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ public final class AsyncOperator implements DeferringOperator {
     private final TaskThread thread;
     private final AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper;
     private final Async config;
-    private final @Nullable Serde<?> keySerde;
+    private final @Nullable Codec<?> keySerde;
     private final CallOrder<Call> order;
     private final CompletionQueue completions;
     // Insertion order is also deadline order, because all attempts have the same timeout.
@@ -64,7 +65,7 @@ public final class AsyncOperator implements DeferringOperator {
         this.thread = context.thread();
         this.mapper = mapper;
         this.config = config;
-        this.keySerde = keySerde;
+        this.keySerde = keySerde == null ? null : context.keyCodec(context.name(), keySerde);
         this.order = new CallOrder<>(config.order(), config.maxInFlight());
         this.completions = new CompletionQueue(thread);
         this.parts = new DerivedRecordNumbers(taskProgress);

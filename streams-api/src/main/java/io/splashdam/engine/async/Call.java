@@ -2,13 +2,13 @@ package io.splashdam.engine.async;
 
 import io.splashdam.engine.async.CallOrder.QueuedCall;
 import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
-import io.splashdam.engine.processor.Headers;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.streams.kstream.AsyncCall;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ final class Call {
     final String part;
     // The original bytes are kept, because serializing the key again may give different ones.
     private final byte @Nullable [] keyBytes;
-    private final @Nullable Serde<?> keySerde;
+    private final @Nullable Codec<?> keySerde;
     private final byte @Nullable [] readKey;
     private final byte @Nullable [] readValue;
     private final boolean wasRead;
@@ -87,7 +87,7 @@ final class Call {
     }
 
     AsyncCall toAsyncCall() {
-        return new AsyncCall(topic, partition, offset, part, timestampMs, Headers.of(headers), attempts);
+        return new AsyncCall(topic, partition, offset, part, timestampMs, new RecordHeaders(headers), attempts);
     }
 
     /** Restores the position that the task had when the record arrived. */

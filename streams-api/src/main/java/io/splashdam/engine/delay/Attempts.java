@@ -1,12 +1,13 @@
 package io.splashdam.engine.delay;
 
 import io.splashdam.engine.operator.DerivedRecordNumbers;
-import io.splashdam.engine.operator.Header;
-import io.splashdam.engine.processor.Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /** Defines the headers of a record that is retried. All values are UTF-8 text. */
@@ -37,7 +38,7 @@ public final class Attempts {
     /** Returns the headers for the next attempt. */
     static List<Header> next(List<Header> headers, String name, @Nullable Origin origin, Throwable reason) {
         int attempt = of(headers, name) + 1;
-        Headers next = Headers.of(headers)
+        Headers next = new RecordHeaders(headers)
                 .remove(ATTEMPT)
                 .remove(REASON)
                 .remove(ORIGIN)
@@ -45,7 +46,10 @@ public final class Attempts {
         next.add(ATTEMPT, bytes(Integer.toString(attempt)))
                 .add(REASON, bytes(reason.toString()))
                 .add(NAME, bytes(name));
-        return (origin == null ? next : next.add(ORIGIN, bytes(origin.toString()))).toList();
+        if (origin != null) {
+            next.add(ORIGIN, bytes(origin.toString()));
+        }
+        return List.of(next.toArray());
     }
 
     /** Returns where the record was read, or null if that is unknown. */

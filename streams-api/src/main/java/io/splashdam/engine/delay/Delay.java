@@ -6,7 +6,7 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
-import io.splashdam.state.serde.Serde;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards each record when the wall clock reaches its due time. Owned by the task's thread. */

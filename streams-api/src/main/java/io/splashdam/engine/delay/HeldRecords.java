@@ -1,21 +1,22 @@
 package io.splashdam.engine.delay;
 
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Punctuations;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.StoredRow;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.serde.Serde;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,8 @@ final class HeldRecords {
     private final String name;
     private final Punctuations punctuations;
     private final KeyValueStore store;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final Consumer<RecordBatch> next;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
@@ -70,8 +71,8 @@ final class HeldRecords {
         this.name = context.name();
         this.punctuations = context.punctuations();
         this.store = context.store(store);
-        this.keySerde = context.keySerde(keySerde);
-        this.valueSerde = context.valueSerde(valueSerde);
+        this.keySerde = context.keyCodec(store, keySerde);
+        this.valueSerde = context.valueCodec(store, valueSerde);
         this.next = next;
         // An earlier run may have left records in the store.
         this.callMs = context.progress().wallClockMs();
@@ -110,7 +111,7 @@ final class HeldRecords {
         return number;
     }
 
-    private void write(Column from, int row, Serde<?> serde) {
+    private void write(Column from, int row, Codec<?> serde) {
         if (from.isNull(row)) {
             StoredRow.writeSized(null, value);
             return;

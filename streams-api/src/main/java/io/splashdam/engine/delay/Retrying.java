@@ -11,12 +11,13 @@ import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
-import io.splashdam.engine.processor.Headers;
 import io.splashdam.engine.task.FailurePlace;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.DeadLetter;
+import io.splashdam.streams.processor.TaskId;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     public static final String NODE_SUFFIX = "-dead-letters";
 
     private final String name;
-    private final String taskId;
+    private final TaskId taskId;
     private final Output output;
     private final TaskProgress taskProgress;
     private final @Nullable OperatorFailureHandler taskHandler;
@@ -57,7 +58,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
             @Nullable Serde<?> valueSerde,
             RetryPolicy plan) {
         this.name = context.name();
-        this.taskId = context.taskId();
+        this.taskId = TaskId.parse(context.taskId());
         this.output = context.output();
         this.taskProgress = context.progress();
         this.taskHandler = context.failureHandler();
@@ -126,14 +127,14 @@ public final class Retrying implements Operator, OperatorFailureHandler {
                 origin == null ? null : origin.topic(),
                 origin == null ? -1 : origin.partition(),
                 origin == null ? -1 : origin.offset(),
-                Headers.of(in.headers(row)),
+                new RecordHeaders(in.headers(row)),
                 operator,
                 taskId,
                 in.timestampMs(row),
                 null,
                 null);
         deadLetter.viewRow(in, row);
-        deadLetter.setLastHeaders(DeadLetter.headers(place, cause).toList());
+        deadLetter.setLastHeaders(List.of(DeadLetter.headers(place, cause).toArray()));
         taskProgress.recordDropped();
         output.forwardToExcluded(deadLetter);
     }

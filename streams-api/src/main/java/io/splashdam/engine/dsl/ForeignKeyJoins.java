@@ -17,13 +17,14 @@ import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ForeignKeyJoins<K, V, KO, VO, R>(
         Graph graph,
-        KTable<K, V> left,
-        KTable<KO, VO> right,
+        DslTable<K, V> left,
+        DslTable<KO, VO> right,
         BiFunction<@Nullable Object, Object, @Nullable Object> extractor,
         ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object> joiner,
         boolean isLeft) {

@@ -6,6 +6,7 @@ import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.operator.WatermarkSource;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
+import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.topology.OperatorSpec;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.Repartition;
@@ -16,11 +17,10 @@ import io.splashdam.engine.topology.TopologyBuilder;
 import io.splashdam.engine.topology.TopologyNode;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.state.StoreBuilder;
@@ -32,6 +32,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Adds nodes and numbers those without a name, as Kafka Streams numbers them. Owned by the thread that builds. */
@@ -44,7 +46,7 @@ public final class Graph {
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
     private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
     private final Map<String, String> sourceOfRepartition = new HashMap<>();
-    private final Map<String, StoreBuilder<?>> added = new HashMap<>();
+    private final Map<String, BuiltInStoreBuilder<?>> added = new HashMap<>();
     private int index;
 
     public TopologyBuilder builder() {
@@ -156,17 +158,18 @@ public final class Graph {
 
     /** Adds a store, once even where several processors bring the same one. */
     public void addStore(StoreBuilder<?> store) {
-        StoreBuilder<?> present = added.putIfAbsent(store.name(), store);
-        if (present == null || !present.equals(store)) {
-            builder.addStore(store.spec(), new StoreSerdes(store.keySerde(), store.valueSerde(), store.windowSizeMs()));
+        BuiltInStoreBuilder<?> builtIn = BuiltInStoreBuilder.of(store);
+        BuiltInStoreBuilder<?> present = added.putIfAbsent(store.name(), builtIn);
+        if (present == null || !present.isSame(builtIn)) {
+            builder.addStore(builtIn.spec(), builtIn.serdes());
         }
     }
 
     /** A store that the whole application asks, and a processor fills from a topic. */
     public void addGlobal(StoreBuilder<?> store, SourceNode source, String processorName, OperatorSpec operator) {
         builder.addGlobal(
-                store.withLoggingDisabled().spec(),
-                new StoreSerdes(store.keySerde(), store.valueSerde(), store.windowSizeMs()),
+                BuiltInStoreBuilder.of(store).spec().withLogging(false),
+                BuiltInStoreBuilder.of(store).serdes(),
                 source,
                 new ProcessorNode(processorName, List.of(source.name()), operator, List.of(store.name())));
     }
@@ -186,7 +189,7 @@ public final class Graph {
         if (isNamed || table.shape().isExpiring()) {
             origin.view(); // kept from the beginning
         }
-        return new KTable<>(
+        return new DslTable<>(
                 this, name, keySerde, valueSerde, isNamed ? table.kept().name() : null, origin);
     }
 

@@ -5,8 +5,8 @@ import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.Materialized;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** A table's store, not yet part of the graph. */
@@ -15,7 +15,7 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
             String name, Materialized<?, ?, ?> how, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         return new StoredTable(
                 new AggregateStore(name, keySerde, valueSerde, how.isCached()),
-                how.logged(new StoreSpec(name, ValueLayout.TIMESTAMPED, true, how.shape())));
+                MaterializedStores.logged(how, new StoreSpec(name, ValueLayout.TIMESTAMPED, true, how.shape())));
     }
 
     StoreShape shape() {

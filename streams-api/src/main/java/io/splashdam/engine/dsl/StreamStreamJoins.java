@@ -4,18 +4,21 @@ import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.join.JoinBuffer;
 import io.splashdam.engine.operator.join.StreamStreamJoin;
+import io.splashdam.engine.stores.BuiltInSuppliers;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import io.splashdam.streams.state.WindowBytesStoreSupplier;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,9 +70,14 @@ final class StreamStreamJoins<K, V1, V2, R> {
         String rightSuffix = isLeftOuter ? "-outer-other-join" : "-other-join";
         String merge = graph.name(how.named(), "-merge", "KSTREAM-MERGE-");
         Serde<K> keys = how.keySerde() != null ? how.keySerde() : leftSerdes.key();
-        JoinBuffer.Side leftSide =
-                side(leftGenerated, leftSuffix, keys, how.valueSerde() != null ? how.valueSerde() : leftSerdes.value());
+        JoinBuffer.Side leftSide = side(
+                how.thisStoreSupplier(),
+                leftGenerated,
+                leftSuffix,
+                keys,
+                how.valueSerde() != null ? how.valueSerde() : leftSerdes.value());
         JoinBuffer.Side rightSide = side(
+                how.otherStoreSupplier(),
                 rightGenerated,
                 rightSuffix,
                 keys,
@@ -117,28 +125,51 @@ final class StreamStreamJoins<K, V1, V2, R> {
         }
     }
 
-    private JoinBuffer.Side side(String generated, String suffix, @Nullable Serde<K> keys, @Nullable Serde<?> values) {
+    private JoinBuffer.Side side(
+            @Nullable WindowBytesStoreSupplier supplier,
+            String generated,
+            String suffix,
+            @Nullable Serde<K> keys,
+            @Nullable Serde<?> values) {
         String name = (how.storeName() != null ? how.storeName().name() + suffix : generated) + "-store";
+        if (supplier != null) {
+            name = checkedName(supplier);
+        }
         graph.builder()
                 .addStore(
                         new StoreSpec(
-                                name,
-                                ValueLayout.PLAIN,
-                                how.isLogged(),
-                                StoreShape.window(windows.size() + windows.gracePeriodMs(), true)),
+                                        name,
+                                        ValueLayout.PLAIN,
+                                        how.isLogged(),
+                                        StoreShape.window(windows.size() + windows.gracePeriodMs(), true))
+                                .withChangelogConfig(how.changelogConfig()),
                         new StoreSerdes(keys, values));
         return new JoinBuffer.Side(name, keys, values);
     }
 
+    private String checkedName(WindowBytesStoreSupplier supplier) {
+        if (!supplier.retainDuplicates()) {
+            throw new StreamsException("The store " + supplier.name() + " of a join must retain duplicates");
+        }
+        if (supplier.windowSize() != windows.size()
+                || supplier.retentionPeriod() != windows.size() + windows.gracePeriodMs()) {
+            throw new StreamsException("The window size and retention of store " + supplier.name() + " do not match "
+                    + windows + "; the retention must be the size plus the grace period");
+        }
+        return BuiltInSuppliers.checked(supplier).name();
+    }
+
     private String addWaiting(String leftGenerated, @Nullable Serde<K> keys, JoinBuffer.Side left) {
-        Named storeName = how.storeName();
+        WindowBytesStoreSupplier supplier = how.thisStoreSupplier();
+        Named storeName = supplier != null ? Named.as(supplier.name()) : how.storeName();
         String name = storeName != null
                 ? storeName.name() + (isRightOuter ? "-outer-shared-join" : "-left-shared-join")
                 : "KSTREAM-OUTERSHARED-"
                         + leftGenerated.substring(isRightOuter ? OUTER_THIS.length() : JOIN_THIS.length());
         graph.builder()
                 .addStore(
-                        new StoreSpec(name + "-store", ValueLayout.PLAIN, how.isLogged()),
+                        new StoreSpec(name + "-store", ValueLayout.PLAIN, how.isLogged())
+                                .withChangelogConfig(how.changelogConfig()),
                         new StoreSerdes(keys, left.valueSerde()));
         return name + "-store";
     }

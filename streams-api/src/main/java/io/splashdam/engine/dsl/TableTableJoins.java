@@ -7,10 +7,11 @@ import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.topology.ProcessorNode;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   right ─► join other (looks into left) ──┘
  * </pre>
  */
-record TableTableJoins<K, V, O, R>(Graph graph, KTable<K, V> left, KTable<K, O> right, TableTableJoin.Join join) {
+record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K, O> right, TableTableJoin.Join join) {
     private static final String MERGE = "KTABLE-MERGE-";
 
     KTable<K, R> add(@Nullable Named named, @Nullable Materialized<K, R, ?> materialized) {
@@ -46,7 +47,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, KTable<K, V> left, KTable<K, O> 
         TableOrigin joined = TableOrigin.joined(left.origin(), right.origin(), join, demand);
         if (store == null || materialized == null) {
             addMerge(merge, joinThis, joinOther, PassThrough.factory());
-            return new KTable<>(graph, merge, keys, values, null, joined);
+            return new DslTable<>(graph, merge, keys, values, null, joined);
         }
         TableRequirements kept = new TableRequirements();
         kept.requireStore();
@@ -60,7 +61,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, KTable<K, V> left, KTable<K, O> 
                         ? TableSource.ofVersionedChanges(table.kept(), kept)
                         : TableSource.of(table.kept(), kept));
         table.addTo(graph, merge);
-        return new KTable<>(
+        return new DslTable<>(
                 graph, merge, keys, values, store, origin.isVersioned() ? origin.askingToo(joined) : origin);
     }
 

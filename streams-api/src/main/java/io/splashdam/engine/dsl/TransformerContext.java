@@ -3,9 +3,7 @@ package io.splashdam.engine.dsl;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.ValueTransform;
-import io.splashdam.engine.processor.Headers;
 import io.splashdam.engine.processor.OperatorProcessorContext;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
 import io.splashdam.streams.processor.Cancellable;
@@ -13,19 +11,22 @@ import io.splashdam.streams.processor.ProcessorContext;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** What a transformer of values sees of its task. Owned by the task's thread. */
 final class TransformerContext implements ProcessorContext {
     private final OperatorProcessorContext context;
-    private Headers headers = Headers.of(List.of());
+    private Headers headers = new RecordHeaders();
     private long timestampMs = -1;
 
     private TransformerContext(OperatorProcessorContext context) {
@@ -72,7 +73,7 @@ final class TransformerContext implements ProcessorContext {
 
     private void begin(RecordBatch in, int row) {
         context.begin(in, row);
-        headers = Headers.of(in.headers(row));
+        headers = new RecordHeaders(in.headers(row));
         timestampMs = in.timestampMs(row);
     }
 
@@ -112,6 +113,11 @@ final class TransformerContext implements ProcessorContext {
     }
 
     @Override
+    public Map<String, Object> appConfigsWithPrefix(String prefix) {
+        return context.appConfigsWithPrefix(prefix);
+    }
+
+    @Override
     public Serde<?> keySerde() {
         return context.keySerde();
     }
@@ -122,7 +128,7 @@ final class TransformerContext implements ProcessorContext {
     }
 
     @Override
-    public String taskId() {
+    public TaskId taskId() {
         return context.taskId();
     }
 

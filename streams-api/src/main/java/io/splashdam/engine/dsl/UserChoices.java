@@ -6,15 +6,16 @@ import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.operator.RowTopicExtractor;
 import io.splashdam.engine.operator.TaskProgress;
-import io.splashdam.engine.processor.Headers;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.topology.SinkPartitioner;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.streams.errors.ConsumerRecord;
-import io.splashdam.streams.kstream.WindowedSerdes;
-import io.splashdam.streams.processor.RecordContext;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Shows users' functions about times, topics and partitions to sources and sinks. */
@@ -31,9 +32,15 @@ public final class UserChoices {
                                 partition,
                                 offset,
                                 batch.timestampMs(row),
+                                TimestampType.CREATE_TIME,
+                                batch.keys().length(row) < 0 ? -1 : batch.keys().length(row),
+                                batch.values().length(row) < 0
+                                        ? -1
+                                        : batch.values().length(row),
                                 batch.keys().get(row),
                                 batch.values().get(row),
-                                Headers.of(batch.headers(row))),
+                                new RecordHeaders(batch.headers(row)),
+                                Optional.empty()),
                         partitionTimeMs);
     }
 
@@ -43,7 +50,11 @@ public final class UserChoices {
         }
         var choose = (StreamPartitioner<Object, Object>) partitioner;
         return (topic, batch, row, partitions) -> choose.partitions(
-                        topic, batch.keys().get(row), batch.values().get(row), partitions)
+                        topic,
+                        batch.keys().get(row),
+                        batch.values().get(row),
+                        new RecordHeaders(batch.headers(row)),
+                        partitions)
                 .map(chosen -> chosen.stream().mapToInt(Integer::intValue).toArray())
                 .orElse(null);
     }
@@ -61,7 +72,7 @@ public final class UserChoices {
     /** The user's choice, else by the key; windows of a key go where the key would (as Kafka Streams' windowed partitioner). */
     public static @Nullable SinkPartitioner partitions(
             @Nullable StreamPartitioner<?, ?> partitioner, @Nullable Serde<?> keySerde) {
-        int windowBytes = keySerde == null ? 0 : WindowedSerdes.windowBytes(keySerde);
+        int windowBytes = keySerde == null ? 0 : Codecs.windowBytes(keySerde);
         return partitioner == null && windowBytes > 0 ? new KeyPrefixPartitioner(windowBytes) : partitions(partitioner);
     }
 
@@ -70,15 +81,23 @@ public final class UserChoices {
         return new RowTopicExtractor() {
             @Override
             public String topic(TaskProgress taskProgress, RecordBatch batch, int row) {
+                RecordBatch source = taskProgress.currentBatch();
+                int sourceRow = source == null ? -1 : source.rowOf(batch.origin(row));
                 return choose.extract(
                         batch.keys().get(row),
                         batch.values().get(row),
-                        new RecordContext(
+                        new RowContext(
                                 taskProgress.topic(),
                                 taskProgress.partition(),
                                 taskProgress.offset(batch.origin(row)),
                                 batch.timestampMs(row),
-                                Headers.of(batch.headers(row))));
+                                new RecordHeaders(batch.headers(row)),
+                                source == null || sourceRow < 0
+                                        ? null
+                                        : source.keys().copyOfBytes(sourceRow),
+                                source == null || sourceRow < 0
+                                        ? null
+                                        : source.values().copyOfBytes(sourceRow)));
             }
 
             @Override

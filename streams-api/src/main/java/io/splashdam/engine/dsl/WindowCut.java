@@ -6,9 +6,9 @@ import io.splashdam.engine.operator.window.SlidingAggregate;
 import io.splashdam.engine.operator.window.WindowAggregate;
 import io.splashdam.engine.operator.window.WindowCount;
 import io.splashdam.engine.operator.window.WindowedChanges;
+import io.splashdam.engine.time.Emit;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.errors.TopologyException;
-import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windows;
@@ -27,10 +27,10 @@ sealed interface WindowCut {
     /** What that is, for a message. */
     String needs();
 
-    StoreShape shape(long retentionMs, EmitStrategy emit);
+    StoreShape shape(long retentionMs, Emit emit);
 
     /** @throws TopologyException when these windows cannot leave so */
-    void check(EmitStrategy emit);
+    void check(Emit emit);
 
     OperatorFactory count(AggregateStore store, WindowedChanges changes);
 
@@ -60,15 +60,15 @@ sealed interface WindowCut {
         }
 
         @Override
-        public StoreShape shape(long retentionMs, EmitStrategy emit) {
-            return emit == EmitStrategy.ON_WINDOW_CLOSE && windows instanceof TimeWindows time
+        public StoreShape shape(long retentionMs, Emit emit) {
+            return emit == Emit.ON_WINDOW_CLOSE && windows instanceof TimeWindows time
                     ? StoreShape.windowByStart(retentionMs, time.advanceMs())
                     : StoreShape.window(retentionMs, false);
         }
 
         @Override
-        public void check(EmitStrategy emit) {
-            if (emit == EmitStrategy.ON_WINDOW_CLOSE && !(windows instanceof TimeWindows)) {
+        public void check(Emit emit) {
+            if (emit == Emit.ON_WINDOW_CLOSE && !(windows instanceof TimeWindows)) {
                 throw new TopologyException("emitStrategy(onWindowClose()) needs windows that close: TimeWindows,"
                         + " SlidingWindows or SessionWindows, but these are " + windows);
             }
@@ -109,12 +109,12 @@ sealed interface WindowCut {
         }
 
         @Override
-        public StoreShape shape(long retentionMs, EmitStrategy emit) {
+        public StoreShape shape(long retentionMs, Emit emit) {
             return StoreShape.window(retentionMs, false);
         }
 
         @Override
-        public void check(EmitStrategy emit) {}
+        public void check(Emit emit) {}
 
         @Override
         public OperatorFactory count(AggregateStore store, WindowedChanges changes) {

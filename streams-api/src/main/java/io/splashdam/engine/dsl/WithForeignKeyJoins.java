@@ -1,11 +1,12 @@
 package io.splashdam.engine.dsl;
 
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link KTable} that joins it with tables of other keys. Owned by the thread that builds. */
@@ -15,11 +16,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         super(graph, node, keySerde, valueSerde, origin);
     }
 
-    /**
-     * The rows whose foreign key, which {@code foreignKey} makes of their values, the other table has:
-     * {@code orders.join(customers, Order::customer, (order, customer) -> order + customer)}. The tables may have other partitions
-     * (KIP-213).
-     */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -33,7 +30,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, named. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -43,7 +40,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 other, (key, value) -> foreignKey.apply(value), joiner, how, Materialized.with(null, null), false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -58,7 +55,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, named, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -68,7 +65,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, (key, value) -> foreignKey.apply(value), joiner, how, materialized, false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, with the key at hand. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -77,7 +74,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 other, foreignKey, joiner, TableJoined.with(null, null), Materialized.with(null, null), false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, with the key at hand, named. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -86,7 +83,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, foreignKey, joiner, how, Materialized.with(null, null), false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, with the key at hand, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -95,7 +92,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, foreignKey, joiner, TableJoined.with(null, null), materialized, false);
     }
 
-    /** As {@link #join(KTable, Function, ValueJoiner)}, with the key at hand, named, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -105,7 +102,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, foreignKey, joiner, how, materialized, false);
     }
 
-    /** As {@code join}, with all rows of this table: where the other has none, the joiner gets null. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -119,7 +116,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, named. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -129,7 +126,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 other, (key, value) -> foreignKey.apply(value), joiner, how, Materialized.with(null, null), true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -144,7 +141,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, named, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
@@ -154,7 +151,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, (key, value) -> foreignKey.apply(value), joiner, how, materialized, true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, with the key at hand. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -163,7 +160,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
                 other, foreignKey, joiner, TableJoined.with(null, null), Materialized.with(null, null), true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, with the key at hand, named. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -172,7 +169,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, foreignKey, joiner, how, Materialized.with(null, null), true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, with the key at hand, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -181,7 +178,7 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
         return byForeignKey(other, foreignKey, joiner, TableJoined.with(null, null), materialized, true);
     }
 
-    /** As {@link #leftJoin(KTable, Function, ValueJoiner)}, with the key at hand, named, kept in a store. */
+    @Override
     public <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
@@ -201,7 +198,8 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
             boolean isLeft) {
         var extract = (BiFunction<@Nullable Object, Object, @Nullable Object>) (BiFunction<?, ?, ?>) foreignKey;
         var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
-        return new ForeignKeyJoins<K, V, KO, VO, R>(graph, (KTable<K, V>) this, other, extract, join, isLeft)
+        return new ForeignKeyJoins<K, V, KO, VO, R>(
+                        graph, (DslTable<K, V>) this, DslTable.of(other), extract, join, isLeft)
                 .add(how, materialized);
     }
 }

@@ -3,12 +3,15 @@ package io.splashdam.engine.dsl;
 import io.splashdam.engine.operator.join.StreamTableJoin;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.topology.ProcessorNode;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.GlobalKTable;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KeyValueMapper;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import io.splashdam.streams.kstream.ValueJoinerWithStreamAndMappedKey;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link KStream} that joins it with global tables. Owned by the thread that builds. */
@@ -18,10 +21,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         super(graph, node, keySerde, valueSerde, hasNewKeys);
     }
 
-    /**
-     * Joins each record with what a global table has for the key that {@code keys} makes of it:
-     * {@code orders.join(items, (id, order) -> order.item(), (order, item) -> order + item)}. Records without such a key are left out.
-     */
+    @Override
     public <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
@@ -29,7 +29,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         return join(table, keys, joiner, null);
     }
 
-    /** As {@link #join(GlobalKTable, KeyValueMapper, ValueJoiner)}, named. */
+    @Override
     public <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
@@ -38,7 +38,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         return join(table, keys, (key, left, right) -> joiner.apply(left, right), named);
     }
 
-    /** As {@link #join(GlobalKTable, KeyValueMapper, ValueJoiner)}, with the stream's key at hand. */
+    @Override
     public <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
@@ -46,16 +46,33 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         return join(table, keys, joiner, null);
     }
 
-    /** As {@link #join(GlobalKTable, KeyValueMapper, ValueJoinerWithKey)}, named. */
+    @Override
     public <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             @Nullable Named named) {
-        return joined(table, keys, joiner, named, false);
+        return joined(table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), named, false, false);
     }
 
-    /** As {@code join}; where the table has nothing, or the record no such key, the joiner gets null. */
+    @Override
+    public <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner) {
+        return joined(table, keys, joiner, null, false, true);
+    }
+
+    @Override
+    public <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
+            @Nullable Named named) {
+        return joined(table, keys, joiner, named, false, true);
+    }
+
+    @Override
     public <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
@@ -63,7 +80,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         return leftJoin(table, keys, joiner, null);
     }
 
-    /** As {@link #leftJoin(GlobalKTable, KeyValueMapper, ValueJoiner)}, named. */
+    @Override
     public <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
@@ -72,7 +89,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         return leftJoin(table, keys, (key, left, right) -> joiner.apply(left, right), named);
     }
 
-    /** As {@link #leftJoin(GlobalKTable, KeyValueMapper, ValueJoiner)}, with the stream's key at hand. */
+    @Override
     public <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
@@ -80,31 +97,54 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
         return leftJoin(table, keys, joiner, null);
     }
 
-    /** As {@link #leftJoin(GlobalKTable, KeyValueMapper, ValueJoinerWithKey)}, named. */
+    @Override
     public <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             @Nullable Named named) {
-        return joined(table, keys, joiner, named, true);
+        return joined(table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), named, true, false);
+    }
+
+    @Override
+    public <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner) {
+        return joined(table, keys, joiner, null, true, true);
+    }
+
+    @Override
+    public <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
+            @Nullable Named named) {
+        return joined(table, keys, joiner, named, true, true);
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the user's functions take null where their operator may have none
     private <L, O, R> KStream<K, R> joined(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
             @Nullable Named named,
-            boolean isLeft) {
-        var join = (ValueJoinerWithKey<@Nullable Object, @Nullable Object, @Nullable Object, @Nullable Object>)
-                (ValueJoinerWithKey<?, ?, ?, ?>) joiner;
+            boolean isLeft,
+            boolean needsMappedKey) {
+        var join = (ValueJoinerWithStreamAndMappedKey<Object, Object, Object, Object, Object>)
+                (ValueJoinerWithStreamAndMappedKey<?, ?, ?, ?, ?>) joiner;
         var key = (KeyValueMapper<@Nullable Object, Object, @Nullable Object>) (KeyValueMapper<?, ?, ?>) keys;
         String name = graph.name(named, "KSTREAM-LEFTJOIN-"); // of inner joins, too: Kafka Streams names them so
         graph.add(new ProcessorNode(
                 name,
                 List.of(node),
-                StreamTableJoin.ofMappedKeys(TableView.ofShared(table.store()), key::apply, isLeft, join::apply),
+                StreamTableJoin.ofMappedKeys(
+                        TableView.ofShared(((DslGlobalTable<L, O>) table).store()),
+                        key::apply,
+                        isLeft,
+                        (streamKey, left, right) ->
+                                join.apply(streamKey, needsMappedKey ? key.apply(streamKey, left) : null, left, right)),
                 List.of()));
-        return new KStream<>(graph, name, keySerde, null, hasNewKeys);
+        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 }

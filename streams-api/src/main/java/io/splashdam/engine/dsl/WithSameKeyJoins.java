@@ -1,14 +1,15 @@
 package io.splashdam.engine.dsl;
 
 import io.splashdam.engine.operator.join.TableTableJoin;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link KTable} that joins it with tables of the same keys. Owned by the thread that builds. */
-abstract class WithSameKeyJoins<K, V> {
+abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
     final Graph graph;
     final String node;
     final @Nullable Serde<K> keySerde;
@@ -42,18 +43,18 @@ abstract class WithSameKeyJoins<K, V> {
         return origin;
     }
 
-    /** The rows of keys that both tables have: {@code users.join(cities, (user, city) -> user + city)}. */
+    @Override
     public <O, R> KTable<K, R> join(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
         return joined(other, joiner, TableTableJoin.Kind.INNER, null, null);
     }
 
-    /** As {@link #join(KTable, ValueJoiner)}, named. */
+    @Override
     public <O, R> KTable<K, R> join(
             KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
         return joined(other, joiner, TableTableJoin.Kind.INNER, named, null);
     }
 
-    /** As {@link #join(KTable, ValueJoiner)}, kept in a store. */
+    @Override
     public <O, R> KTable<K, R> join(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -61,7 +62,7 @@ abstract class WithSameKeyJoins<K, V> {
         return joined(other, joiner, TableTableJoin.Kind.INNER, null, materialized);
     }
 
-    /** As {@link #join(KTable, ValueJoiner, Materialized)}, named. */
+    @Override
     public <O, R> KTable<K, R> join(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -70,18 +71,18 @@ abstract class WithSameKeyJoins<K, V> {
         return joined(other, joiner, TableTableJoin.Kind.INNER, named, materialized);
     }
 
-    /** The rows of this table, with null where the other one has none: {@code users.leftJoin(cities, (user, city) -> user + city)}. */
+    @Override
     public <O, R> KTable<K, R> leftJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
         return joined(other, joiner, TableTableJoin.Kind.LEFT, null, null);
     }
 
-    /** As {@link #leftJoin(KTable, ValueJoiner)}, named. */
+    @Override
     public <O, R> KTable<K, R> leftJoin(
             KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
         return joined(other, joiner, TableTableJoin.Kind.LEFT, named, null);
     }
 
-    /** As {@link #leftJoin(KTable, ValueJoiner)}, kept in a store. */
+    @Override
     public <O, R> KTable<K, R> leftJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -89,7 +90,7 @@ abstract class WithSameKeyJoins<K, V> {
         return joined(other, joiner, TableTableJoin.Kind.LEFT, null, materialized);
     }
 
-    /** As {@link #leftJoin(KTable, ValueJoiner, Materialized)}, named. */
+    @Override
     public <O, R> KTable<K, R> leftJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -98,18 +99,18 @@ abstract class WithSameKeyJoins<K, V> {
         return joined(other, joiner, TableTableJoin.Kind.LEFT, named, materialized);
     }
 
-    /** The rows of both tables, with null where one has none: {@code users.outerJoin(cities, (user, city) -> user + " " + city)}. */
+    @Override
     public <O, R> KTable<K, R> outerJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
         return joined(other, joiner, TableTableJoin.Kind.OUTER, null, null);
     }
 
-    /** As {@link #outerJoin(KTable, ValueJoiner)}, named. */
+    @Override
     public <O, R> KTable<K, R> outerJoin(
             KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
         return joined(other, joiner, TableTableJoin.Kind.OUTER, named, null);
     }
 
-    /** As {@link #outerJoin(KTable, ValueJoiner)}, kept in a store. */
+    @Override
     public <O, R> KTable<K, R> outerJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -117,7 +118,7 @@ abstract class WithSameKeyJoins<K, V> {
         return joined(other, joiner, TableTableJoin.Kind.OUTER, null, materialized);
     }
 
-    /** As {@link #outerJoin(KTable, ValueJoiner, Materialized)}, named. */
+    @Override
     public <O, R> KTable<K, R> outerJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -136,8 +137,8 @@ abstract class WithSameKeyJoins<K, V> {
         var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
         return new TableTableJoins<K, V, O, R>(
                         graph,
-                        (KTable<K, V>) this,
-                        other,
+                        (DslTable<K, V>) this,
+                        DslTable.of(other),
                         new TableTableJoin.Join(kind, (key, left, right) -> join.apply(left, right)))
                 .add(named, materialized);
     }

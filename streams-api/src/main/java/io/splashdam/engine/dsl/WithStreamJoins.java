@@ -1,14 +1,15 @@
 package io.splashdam.engine.dsl;
 
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link KStream} that joins it with other streams. Owned by the thread that builds. */
-abstract class WithStreamJoins<K, V> {
+abstract class WithStreamJoins<K, V> implements KStream<K, V> {
     final Graph graph;
     final String node;
     final @Nullable Serde<K> keySerde;
@@ -24,13 +25,13 @@ abstract class WithStreamJoins<K, V> {
         this.hasNewKeys = hasNewKeys;
     }
 
-    /** Joins records of two streams with the same key and near times: {@code clicks.join(views, (c, v) -> c + v, windows)}. */
+    @Override
     public <O, R> KStream<K, R> join(
             KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows) {
         return join(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    /** As {@link #join(KStream, ValueJoiner, JoinWindows)}, with serdes and names. */
+    @Override
     public <O, R> KStream<K, R> join(
             KStream<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -39,7 +40,7 @@ abstract class WithStreamJoins<K, V> {
         return join(other, (key, left, right) -> joiner.apply(left, right), windows, how);
     }
 
-    /** As {@link #join(KStream, ValueJoiner, JoinWindows)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> join(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
@@ -47,22 +48,23 @@ abstract class WithStreamJoins<K, V> {
         return join(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    /** As {@link #join(KStream, ValueJoiner, JoinWindows, StreamJoined)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> join(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return joined(other, new StreamStreamJoins<K, V, O, R>(graph, windows, how, false, false, joiner), how);
+        return joined(
+                DslStream.of(other), new StreamStreamJoins<K, V, O, R>(graph, windows, how, false, false, joiner), how);
     }
 
-    /** As {@code join}; a record that meets none leaves with null for the other's value once its window has closed. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows) {
         return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    /** As {@link #leftJoin(KStream, ValueJoiner, JoinWindows)}, with serdes and names. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KStream<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -71,7 +73,7 @@ abstract class WithStreamJoins<K, V> {
         return leftJoin(other, (key, left, right) -> joiner.apply(left, right), windows, how);
     }
 
-    /** As {@link #leftJoin(KStream, ValueJoiner, JoinWindows)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
@@ -79,22 +81,23 @@ abstract class WithStreamJoins<K, V> {
         return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    /** As {@link #leftJoin(KStream, ValueJoiner, JoinWindows, StreamJoined)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return joined(other, new StreamStreamJoins<K, V, O, R>(graph, windows, how, true, false, joiner), how);
+        return joined(
+                DslStream.of(other), new StreamStreamJoins<K, V, O, R>(graph, windows, how, true, false, joiner), how);
     }
 
-    /** As {@code leftJoin}, for records of both streams. */
+    @Override
     public <O, R> KStream<K, R> outerJoin(
             KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows) {
         return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    /** As {@link #outerJoin(KStream, ValueJoiner, JoinWindows)}, with serdes and names. */
+    @Override
     public <O, R> KStream<K, R> outerJoin(
             KStream<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
@@ -103,7 +106,7 @@ abstract class WithStreamJoins<K, V> {
         return outerJoin(other, (key, left, right) -> joiner.apply(left, right), windows, how);
     }
 
-    /** As {@link #outerJoin(KStream, ValueJoiner, JoinWindows)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> outerJoin(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
@@ -111,17 +114,18 @@ abstract class WithStreamJoins<K, V> {
         return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    /** As {@link #outerJoin(KStream, ValueJoiner, JoinWindows, StreamJoined)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> outerJoin(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return joined(other, new StreamStreamJoins<K, V, O, R>(graph, windows, how, true, true, joiner), how);
+        return joined(
+                DslStream.of(other), new StreamStreamJoins<K, V, O, R>(graph, windows, how, true, true, joiner), how);
     }
 
     private <O, R> KStream<K, R> joined(
-            KStream<K, O> other, StreamStreamJoins<K, V, O, R> join, StreamJoined<K, V, O> how) {
+            DslStream<K, O> other, StreamStreamJoins<K, V, O, R> join, StreamJoined<K, V, O> how) {
         String left = hasNewKeys
                 ? graph.repartition(
                         how.named() != null ? how.named().name() + "-left" : node,
@@ -143,6 +147,6 @@ abstract class WithStreamJoins<K, V> {
                 right,
                 new StreamStreamJoins.StreamSerdes<>(keySerde, valueSerde),
                 new StreamStreamJoins.StreamSerdes<>(other.keySerde, other.valueSerde));
-        return new KStream<>(graph, merge, how.keySerde() != null ? how.keySerde() : keySerde, null, false);
+        return new DslStream<>(graph, merge, how.keySerde() != null ? how.keySerde() : keySerde, null, false);
     }
 }

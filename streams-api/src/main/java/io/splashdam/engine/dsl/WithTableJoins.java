@@ -8,13 +8,15 @@ import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.Joined;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link KStream} that joins it with tables. Owned by the thread that builds. */
@@ -24,59 +26,59 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
         super(graph, node, keySerde, valueSerde, hasNewKeys);
     }
 
-    /** Joins each record with what the table has for its key at that time: {@code orders.join(customers, (o, c) -> o + c)}. */
+    @Override
     public <O, R> KStream<K, R> join(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
-        return join(table, joiner, new Joined<>(null, null, null, null));
+        return join(table, joiner, Joined.with(null, null, null));
     }
 
-    /** As {@link #join(KTable, ValueJoiner)}, with serdes and a name. */
+    @Override
     public <O, R> KStream<K, R> join(
             KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
         return join(table, (key, left, right) -> joiner.apply(left, right), how);
     }
 
-    /** As {@link #join(KTable, ValueJoiner)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> join(
             KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
-        return join(table, joiner, new Joined<>(null, null, null, null));
+        return join(table, joiner, Joined.with(null, null, null));
     }
 
-    /** As {@link #join(KTable, ValueJoiner, Joined)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> join(
             KTable<K, O> table,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Joined<K, V, O> how) {
-        return joined(table, joiner, how, false);
+        return joined(DslTable.of(table), joiner, how, false);
     }
 
-    /** As {@code join}; where the table has nothing, the joiner gets null: {@code orders.leftJoin(customers, (o, c) -> o + c)}. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
-        return leftJoin(table, joiner, new Joined<>(null, null, null, null));
+        return leftJoin(table, joiner, Joined.with(null, null, null));
     }
 
-    /** As {@link #leftJoin(KTable, ValueJoiner)}, with serdes and a name. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
         return leftJoin(table, (key, left, right) -> joiner.apply(left, right), how);
     }
 
-    /** As {@link #leftJoin(KTable, ValueJoiner)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
-        return leftJoin(table, joiner, new Joined<>(null, null, null, null));
+        return leftJoin(table, joiner, Joined.with(null, null, null));
     }
 
-    /** As {@link #leftJoin(KTable, ValueJoiner, Joined)}, with the key at hand. */
+    @Override
     public <O, R> KStream<K, R> leftJoin(
             KTable<K, O> table,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Joined<K, V, O> how) {
-        return joined(table, joiner, how, true);
+        return joined(DslTable.of(table), joiner, how, true);
     }
 
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
     private <O, R> KStream<K, R> joined(
-            KTable<K, O> table,
+            DslTable<K, O> table,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Joined<K, V, O> how,
             boolean isLeft) {
@@ -111,10 +113,10 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
         }
         graph.add(new ProcessorNode(name, List.of(parent), operator, stores));
         graph.builder().join(name, parent, table.node());
-        return new KStream<>(graph, name, keys, null, false);
+        return new DslStream<>(graph, name, keys, null, false);
     }
 
-    private static long checkedGraceMs(Duration grace, KTable<?, ?> table) {
+    private static long checkedGraceMs(Duration grace, DslTable<?, ?> table) {
         if (!table.origin().isVersioned()) {
             throw new IllegalArgumentException(
                     "KTable must be versioned to use a grace period in a stream table join; keep " + table.node()

@@ -1,12 +1,8 @@
 /**
- * The words in which a topology is written: Kafka Streams' operator names with Kafka Streams' meaning.
+ * Implements the interfaces of {@code io.splashdam.streams.kstream}. Each call adds nodes to a graph, and names them
+ * as Kafka Streams does.
  *
- * <pre>
- *   StreamsBuilder.stream ─► KStream ─ groupBy ─► KGroupedStream ─ count ─► KTable ─ toStream ─► KStream ─ to
- * </pre>
- *
- * Each call adds nodes to a graph and does nothing else. Used by the thread that builds; the built
- * {@link io.splashdam.engine.topology.ProcessorTopology} is immutable.
+ * <p>Owned by the thread that builds the topology.
  */
 @NullMarked
 package io.splashdam.engine.dsl;

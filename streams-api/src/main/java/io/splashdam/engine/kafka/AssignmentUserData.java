@@ -50,7 +50,7 @@ record AssignmentUserData(boolean hasFollowUpRebalance, Set<TaskId> standby, Lis
 
     private static void put(ByteBuffer userData, Set<TaskId> tasks) {
         userData.putInt(tasks.size());
-        tasks.forEach(task -> userData.putInt(task.subTopology()).putInt(task.partition()));
+        tasks.forEach(task -> userData.putInt(task.subtopology()).putInt(task.partition()));
     }
 
     /**

@@ -25,8 +25,14 @@ import org.apache.kafka.common.serialization.ByteBufferDeserializer;
  * @param timeoutMs {@code cluster.timeout.ms}: the application stops if the cluster does not respond for longer
  * @param replicationFactor {@code replication.factor} of the topics that are created here; -1 for the cluster's default
  * @param userSettings the user's settings for the clients
+ * @param clients creates the clients
  */
-record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor, Map<String, Object> userSettings) {
+record ClientSettings(
+        String bootstrap,
+        long timeoutMs,
+        short replicationFactor,
+        Map<String, Object> userSettings,
+        KafkaClients clients) {
     static final String TIMEOUT = "cluster.timeout.ms";
     private static final List<String> PREFIXES =
             List.of("main.consumer.", "restore.consumer.", "global.consumer.", "consumer.", "producer.", "admin.");
@@ -65,6 +71,10 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
     }
 
     static ClientSettings of(String bootstrap, Map<String, ?> config) {
+        return of(bootstrap, config, new KafkaClients());
+    }
+
+    static ClientSettings of(String bootstrap, Map<String, ?> config, KafkaClients clients) {
         Map<String, Object> userSettings = new HashMap<>(config);
         Object timeout = userSettings.remove(TIMEOUT);
         Object replication = userSettings.remove(REPLICATION);
@@ -72,7 +82,8 @@ record ClientSettings(String bootstrap, long timeoutMs, short replicationFactor,
                 bootstrap,
                 NumericSetting.number(TIMEOUT, timeout, DEFAULT_TIMEOUT_MS),
                 (short) NumericSetting.number(REPLICATION, replication, -1),
-                userSettings);
+                userSettings,
+                clients);
     }
 
     /** Client settings that the application's own settings determine. */

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +64,7 @@ final class KafkaAtLeastOnce implements OutputTransaction {
         throwFailure();
         Producer<byte[], byte[]> open = producer;
         if (open == null) {
-            open = new KafkaProducer<>(settings.producer());
+            open = settings.clients().producer(settings.producer());
             producer = open;
         }
         return open;

@@ -7,9 +7,9 @@ import java.time.InstantSource;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -30,7 +30,7 @@ final class KafkaChangelog implements ChangelogReader {
     private final ClientSettings settings;
     private final InstantSource clock;
     private final TopicPartition partition;
-    private final KafkaConsumer<ByteBuffer, ByteBuffer> consumer;
+    private final Consumer<Object, Object> consumer;
     private long beginningOffset;
     private long endOffset;
     private final long deleteRetentionMs;
@@ -44,7 +44,7 @@ final class KafkaChangelog implements ChangelogReader {
         this.settings = settings;
         this.clock = clock;
         this.partition = new TopicPartition(topic, number);
-        this.consumer = new KafkaConsumer<>(settings.restoreConsumer(IsolationLevel.READ_COMMITTED));
+        this.consumer = settings.clients().restoreConsumer(settings.restoreConsumer(IsolationLevel.READ_COMMITTED));
         try {
             consumer.assign(Set.of(partition));
             refreshOffsets();
@@ -103,7 +103,7 @@ final class KafkaChangelog implements ChangelogReader {
             }
             long deadlineMs = clock.millis() + settings.timeoutMs();
             while (true) {
-                ConsumerRecords<ByteBuffer, ByteBuffer> records = consumer.poll(POLL);
+                ConsumerRecords<Object, Object> records = consumer.poll(POLL);
                 records.records(partition).forEach(record -> forward(record, sink));
                 // The position also advances past transaction markers and aborted records.
                 long position = consumer.position(partition);
@@ -125,9 +125,9 @@ final class KafkaChangelog implements ChangelogReader {
         }
     }
 
-    private static void forward(ConsumerRecord<ByteBuffer, ByteBuffer> record, RecordReceiver sink) {
-        ByteBuffer key = record.key();
-        @Nullable ByteBuffer value = record.value();
+    private static void forward(ConsumerRecord<Object, Object> record, RecordReceiver sink) {
+        ByteBuffer key = KafkaClients.buffer(record.key());
+        @Nullable ByteBuffer value = KafkaClients.buffer(record.value());
         if (key == null) {
             return;
         }

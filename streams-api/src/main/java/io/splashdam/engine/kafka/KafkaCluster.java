@@ -30,10 +30,14 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +61,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaCluster implements LogClient {
 
+    private static final long AUTO_CREATE_TIMEOUT_MS = 20_000;
+
     private final ClientSettings settings;
     private final SharedAdminClient admin;
     private final Function<String, HttpUsers> readers;
@@ -78,7 +84,12 @@ public final class KafkaCluster implements LogClient {
      * @param clientConfig settings of Kafka's clients and of this class
      */
     public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig) {
-        ClientSettings settings = ClientSettings.of(bootstrap, clientConfig);
+        return at(bootstrap, clientConfig, new KafkaClients());
+    }
+
+    /** Creates a connection like {@link #at(String, Map)}, with the given factory of clients. */
+    public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig, KafkaClients clients) {
+        ClientSettings settings = ClientSettings.of(bootstrap, clientConfig, clients);
         return new KafkaCluster(settings, null, group -> ClusterUsers.of(settings.admin(), group));
     }
 
@@ -113,6 +124,20 @@ public final class KafkaCluster implements LogClient {
     public int partitionCount(String topic) {
         TopicDescription description = description(topic);
         return description == null ? -1 : description.partitions().size();
+    }
+
+    @Override
+    public boolean autoCreate(String topic) {
+        Map<String, Object> config = settings.producer();
+        config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, Math.min(AUTO_CREATE_TIMEOUT_MS, settings.timeoutMs()));
+        try (Producer<byte[], byte[]> producer = settings.clients().producer(config)) {
+            return !producer.partitionsFor(topic).isEmpty();
+        } catch (TimeoutException e) {
+            // A producer cannot tell a broker that refuses from one that is slow.
+            return false;
+        } catch (KafkaException e) {
+            throw KafkaFailure.of(settings, "creating topic " + topic, e);
+        }
     }
 
     private @Nullable TopicDescription description(String topic) {

@@ -4,7 +4,6 @@ import io.splashdam.engine.runtime.GroupMember;
 import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.processor.TaskId;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -13,12 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
@@ -77,15 +74,16 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
     }
 
     @Override
-    KafkaConsumer<ByteBuffer, ByteBuffer> create() {
+    Consumer<Object, Object> create() {
         TaskAssignor.MemberConnection memberConnection =
                 new TaskAssignor.MemberConnection(context, () -> isJoining = true, this::onAssignment);
-        KafkaConsumer<ByteBuffer, ByteBuffer> created = new KafkaConsumer<>(settings.member(
-                isolation,
-                applicationId,
-                instanceId,
-                TaskAssignor.class,
-                Map.of(TaskAssignor.MEMBER_CONNECTION, memberConnection)));
+        Consumer<Object, Object> created = settings.clients()
+                .mainConsumer(settings.member(
+                        isolation,
+                        applicationId,
+                        instanceId,
+                        TaskAssignor.class,
+                        Map.of(TaskAssignor.MEMBER_CONNECTION, memberConnection)));
         created.subscribe(topics, this);
         return created;
     }
@@ -99,7 +97,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
                         applicationId,
                         instanceId,
                         KafkaTransaction.Owner.MEMBER,
-                        () -> new KafkaProducer<>(settings.memberProducer(instanceId)),
+                        () -> settings.clients().producer(settings.memberProducer(instanceId)),
                         () -> consumer().groupMetadata())
                 : new KafkaAtLeastOnce(cluster, settings, applicationId, this::commit);
     }
@@ -147,7 +145,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
         return isPaused || super.isPaused(partition);
     }
 
-    private void notifyListener(Consumer<GroupMember.Listener> notification) {
+    private void notifyListener(java.util.function.Consumer<GroupMember.Listener> notification) {
         GroupMember.Listener target = listener;
         if (target == null || isLeaving || failure != null) {
             return;
@@ -163,7 +161,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         isJoining = false;
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer();
+        Consumer<Object, Object> open = consumer();
         // Without a position the consumer would look for a committed offset.
         partitions.forEach(partition -> open.seek(partition, 0));
         open.pause(partitions);
@@ -185,7 +183,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
     }
 
     @Override
-    void startReading(KafkaConsumer<ByteBuffer, ByteBuffer> open, Map<TopicPartition, Long> positions) {
+    void startReading(Consumer<Object, Object> open, Map<TopicPartition, Long> positions) {
         positions.forEach(open::seek);
         open.resume(positions.keySet().stream()
                 .filter(partition -> !isPaused(partition))
@@ -229,7 +227,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
      * timeout.
      */
     @Override
-    void close(KafkaConsumer<ByteBuffer, ByteBuffer> open) {
+    void close(Consumer<Object, Object> open) {
         if (isLeaving) {
             // leave() has already closed it.
             return;

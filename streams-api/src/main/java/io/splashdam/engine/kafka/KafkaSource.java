@@ -3,7 +3,6 @@ package io.splashdam.engine.kafka;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -16,9 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -50,14 +49,14 @@ class KafkaSource implements RecordSource {
     private final List<FetchedRecords> heldBack = new ArrayList<>();
 
     private final ClusterTimeout clusterTimeout;
-    private volatile @Nullable KafkaConsumer<ByteBuffer, ByteBuffer> consumer;
-    private ConsumerRecords<ByteBuffer, ByteBuffer> polled = ConsumerRecords.empty();
+    private volatile @Nullable Consumer<Object, Object> consumer;
+    private ConsumerRecords<Object, Object> polled = ConsumerRecords.empty();
     private Iterator<org.apache.kafka.common.TopicPartition> unread = Collections.emptyIterator();
 
     /** The records of one partition that a poll returned. */
     private record FetchedRecords(
             org.apache.kafka.common.TopicPartition partition,
-            List<ConsumerRecord<ByteBuffer, ByteBuffer>> records,
+            List<ConsumerRecord<Object, Object>> records,
             long endPosition) {}
 
     KafkaSource(ClientSettings settings, IsolationLevel isolation, InstantSource clock) {
@@ -89,7 +88,7 @@ class KafkaSource implements RecordSource {
      */
     @Override
     public boolean isCaughtUp() {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer;
+        Consumer<Object, Object> open = consumer;
         if (open == null || !toSeek.isEmpty() || !heldBack.isEmpty()) {
             return false;
         }
@@ -103,7 +102,7 @@ class KafkaSource implements RecordSource {
 
     @Override
     public boolean isReadToEnd(TopicPartition partition) {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer;
+        Consumer<Object, Object> open = consumer;
         org.apache.kafka.common.TopicPartition kafkaPartition = KafkaOffsets.toKafka(partition);
         if (!assigned.containsKey(kafkaPartition)) {
             // The partition is not assigned.
@@ -205,8 +204,8 @@ class KafkaSource implements RecordSource {
         }
     }
 
-    KafkaConsumer<ByteBuffer, ByteBuffer> consumer() {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer;
+    Consumer<Object, Object> consumer() {
+        Consumer<Object, Object> open = consumer;
         if (open == null) {
             open = create();
             consumer = open;
@@ -218,13 +217,12 @@ class KafkaSource implements RecordSource {
         return open;
     }
 
-    KafkaConsumer<ByteBuffer, ByteBuffer> create() {
-        return new KafkaConsumer<>(settings.mainConsumer(isolation));
+    Consumer<Object, Object> create() {
+        return settings.clients().mainConsumer(settings.mainConsumer(isolation));
     }
 
     /** Starts to read partitions at the given positions. */
-    void startReading(
-            KafkaConsumer<ByteBuffer, ByteBuffer> open, Map<org.apache.kafka.common.TopicPartition, Long> positions) {
+    void startReading(Consumer<Object, Object> open, Map<org.apache.kafka.common.TopicPartition, Long> positions) {
         open.assign(assigned.keySet());
         positions.forEach(open::seek);
         open.pause(positions.keySet().stream().filter(this::isPaused).toList());
@@ -292,7 +290,7 @@ class KafkaSource implements RecordSource {
      * process remaining records twice.
      */
     private void seekIntoRange(org.apache.kafka.common.TopicPartition partition, long wanted) {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer();
+        Consumer<Object, Object> open = consumer();
         long beginning = KafkaOffsets.of(partition, open.beginningOffsets(Set.of(partition)));
         long end = KafkaOffsets.of(partition, open.endOffsets(Set.of(partition)));
         long nearer = Math.min(Math.max(wanted, beginning), end);
@@ -317,7 +315,7 @@ class KafkaSource implements RecordSource {
 
     /** Pauses and resumes partitions in the consumer according to {@link #isPaused}. */
     void applyPaused() {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer();
+        Consumer<Object, Object> open = consumer();
         Set<org.apache.kafka.common.TopicPartition> running = new HashSet<>(assigned.keySet());
         running.retainAll(open.assignment());
         Set<org.apache.kafka.common.TopicPartition> paused =
@@ -334,7 +332,7 @@ class KafkaSource implements RecordSource {
 
     @Override
     public void wakeup() {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer;
+        Consumer<Object, Object> open = consumer;
         if (open != null) {
             open.wakeup();
         }
@@ -342,13 +340,13 @@ class KafkaSource implements RecordSource {
 
     @Override
     public void close() {
-        KafkaConsumer<ByteBuffer, ByteBuffer> open = consumer;
+        Consumer<Object, Object> open = consumer;
         if (open != null) {
             close(open);
         }
     }
 
-    void close(KafkaConsumer<ByteBuffer, ByteBuffer> open) {
+    void close(Consumer<Object, Object> open) {
         open.close(org.apache.kafka.clients.consumer.CloseOptions.timeout(CLOSE_TIMEOUT));
     }
 }

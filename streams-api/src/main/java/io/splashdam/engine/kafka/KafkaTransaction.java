@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -63,7 +62,7 @@ final class KafkaTransaction implements OutputTransaction {
                 applicationId,
                 transactionalId,
                 owner,
-                () -> new KafkaProducer<>(settings.producer(transactionalId)),
+                () -> settings.clients().producer(settings.producer(transactionalId)),
                 () -> new ConsumerGroupMetadata(applicationId));
     }
 

@@ -2,13 +2,12 @@ package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.runtime.SourceBatch;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordConverter {
     private final SourceBatch out = new SourceBatch();
     private TopicPartition partition = new TopicPartition("", -1);
-    private List<ConsumerRecord<ByteBuffer, ByteBuffer>> records = List.of();
+    private List<ConsumerRecord<Object, Object>> records = List.of();
     private int at;
     private long endPosition;
     private boolean isEmpty = true;
@@ -31,7 +30,7 @@ final class RecordConverter {
      *
      * @param endPosition the consumer's position after {@code some}
      */
-    void setRecords(TopicPartition of, List<ConsumerRecord<ByteBuffer, ByteBuffer>> some, long endPosition) {
+    void setRecords(TopicPartition of, List<ConsumerRecord<Object, Object>> some, long endPosition) {
         this.partition = of;
         this.records = some;
         this.at = 0;
@@ -70,9 +69,9 @@ final class RecordConverter {
         while (at < records.size()
                 && !rows.isFull()
                 && (shared == null || !isShared || isIn(shared, records.get(at)))) {
-            ConsumerRecord<ByteBuffer, ByteBuffer> record = records.get(at++);
-            add(rows.keys(), record.key(), isShared);
-            add(rows.values(), record.value(), isShared);
+            ConsumerRecord<Object, Object> record = records.get(at++);
+            add(rows.keys(), KafkaClients.buffer(record.key()), isShared);
+            add(rows.values(), KafkaClients.buffer(record.value()), isShared);
             rows.endRow(record.timestamp(), (int) (record.offset() - out.baseOffset()));
             rows.setLastHeaders(headers(record));
             bytes += Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
@@ -82,14 +81,15 @@ final class RecordConverter {
         return out;
     }
 
-    private static byte @Nullable [] arrayOf(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-        ByteBuffer any = record.value() != null ? record.value() : record.key();
+    private static byte @Nullable [] arrayOf(ConsumerRecord<Object, Object> record) {
+        ByteBuffer any = KafkaClients.buffer(record.value() != null ? record.value() : record.key());
         return any == null ? null : any.array();
     }
 
-    private static boolean isIn(byte[] array, ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-        return (record.key() == null || record.key().array() == array)
-                && (record.value() == null || record.value().array() == array);
+    private static boolean isIn(byte[] array, ConsumerRecord<Object, Object> record) {
+        ByteBuffer key = KafkaClients.buffer(record.key());
+        ByteBuffer value = KafkaClients.buffer(record.value());
+        return (key == null || key.array() == array) && (value == null || value.array() == array);
     }
 
     private static void add(Column column, @Nullable ByteBuffer bytes, boolean isShared) {
@@ -102,15 +102,8 @@ final class RecordConverter {
         }
     }
 
-    private static List<Header> headers(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-        org.apache.kafka.common.header.Header[] theirs = record.headers().toArray();
-        if (theirs.length == 0) {
-            return List.of();
-        }
-        List<Header> headers = new ArrayList<>(theirs.length);
-        for (org.apache.kafka.common.header.Header header : theirs) {
-            headers.add(new Header(header.key(), header.value()));
-        }
-        return headers;
+    private static List<Header> headers(ConsumerRecord<Object, Object> record) {
+        Header[] headers = record.headers().toArray();
+        return headers.length == 0 ? List.of() : List.of(headers);
     }
 }

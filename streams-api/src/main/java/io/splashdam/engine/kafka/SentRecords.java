@@ -1,9 +1,7 @@
 package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.task.Outputs.TopicOutput;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +12,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,10 +101,6 @@ final class SentRecords {
         }
     }
 
-    // Headers are never compared.
-    @SuppressWarnings("ArrayRecordComponent")
-    private record KafkaHeader(String key, byte @Nullable [] value) implements org.apache.kafka.common.header.Header {}
-
     private final class Topic implements TopicOutput {
         private final String name;
         private final ProducerProvider producerProvider;
@@ -154,7 +149,7 @@ final class SentRecords {
                     timestampMs,
                     copy(key, keyAt, keyLength),
                     copy(value, valueAt, valueLength),
-                    headers.isEmpty() ? null : kafkaHeaders(headers));
+                    headers.isEmpty() ? null : headers);
             Producer<byte[], byte[]> producer = producerProvider.producer();
             try {
                 producer.send(record, ends[partition]);
@@ -165,12 +160,6 @@ final class SentRecords {
 
         private static byte @Nullable [] copy(byte[] bytes, int at, int length) {
             return length < 0 ? null : Arrays.copyOfRange(bytes, at, at + length);
-        }
-
-        private static List<org.apache.kafka.common.header.Header> kafkaHeaders(List<Header> headers) {
-            List<org.apache.kafka.common.header.Header> all = new ArrayList<>(headers.size());
-            headers.forEach(header -> all.add(new KafkaHeader(header.key(), header.value())));
-            return all;
         }
     }
 }

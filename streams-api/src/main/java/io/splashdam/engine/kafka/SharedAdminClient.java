@@ -54,7 +54,7 @@ final class SharedAdminClient {
         Admin client = open;
         if (client == null) {
             try {
-                client = Admin.create(settings.admin());
+                client = settings.clients().admin(settings.admin());
             } catch (KafkaException e) {
                 throw new LogAccessFailure(
                         "Kafka at " + settings.bootstrap() + " cannot be used: "

@@ -29,7 +29,7 @@ record SubscriptionUserData(String process, Map<TaskId, Long> storedPositions, S
                 ByteBuffer.allocate(2 + 4 + name.length + 4 + storedPositions.size() * 16 + 4 + address.length);
         userData.putShort(VERSION).putInt(name.length).put(name).putInt(storedPositions.size());
         storedPositions.forEach((task, position) ->
-                userData.putInt(task.subTopology()).putInt(task.partition()).putLong(position));
+                userData.putInt(task.subtopology()).putInt(task.partition()).putLong(position));
         return userData.putInt(address.length).put(address).flip();
     }
 

@@ -1,9 +1,10 @@
 package io.splashdam.engine.operator;
 
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import java.util.Arrays;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ public final class Column {
     private int count;
 
     private byte[] bytes = {};
-    private @Nullable Serde<?> serde;
+    private @Nullable Codec<?> serde;
     private final ByteSink own = new ByteSink(64);
 
     /** Creates an empty column with capacity for the given number of rows. */
@@ -58,7 +59,7 @@ public final class Column {
      * Sets the array in which the slices lie that are added from now on, and the serde that reads them. Must be called
      * while the column has no slices.
      */
-    public void borrow(byte[] bytes, @Nullable Serde<?> serde) {
+    public void borrow(byte[] bytes, @Nullable Codec<?> serde) {
         this.bytes = bytes;
         this.serde = serde;
     }
@@ -72,12 +73,12 @@ public final class Column {
     }
 
     /** Sets the serde that reads the bytes that are added from now on. */
-    public void serde(@Nullable Serde<?> serde) {
+    public void serde(@Nullable Codec<?> serde) {
         this.serde = serde;
     }
 
     /** Returns the serde that reads the bytes, or null if the column has none. */
-    public @Nullable Serde<?> serde() {
+    public @Nullable Codec<?> serde() {
         return serde;
     }
 
@@ -136,7 +137,7 @@ public final class Column {
     /**
      * Returns true if the row has bytes that {@code wanted} would write in the same way, so that they can be copied.
      */
-    public boolean hasBytes(int row, Serde<?> wanted) {
+    public boolean hasBytes(int row, Codec<?> wanted) {
         return length[row] >= 0 && (serde == wanted || wanted.equals(serde));
     }
 
@@ -177,7 +178,7 @@ public final class Column {
         return object;
     }
 
-    private Object read(Serde<?> with, int row) {
+    private Object read(Codec<?> with, int row) {
         try {
             return with.deserialize(bytes(), at[row], length[row]);
         } catch (RuntimeException e) {
@@ -195,7 +196,7 @@ public final class Column {
      *
      * @throws SerdeMismatch if the row's object has a type that {@code wanted} cannot write
      */
-    public void serialize(int row, Serde<?> wanted, ByteSink into) {
+    public void serialize(int row, Codec<?> wanted, ByteSink into) {
         if (hasBytes(row, wanted)) {
             into.write(bytes(), at[row], length[row]);
         } else {
@@ -204,6 +205,27 @@ public final class Column {
                 throw new IllegalStateException("Expected a row that is not null, but row " + row + " is");
             }
             SerdeMismatch.write(wanted, object, into);
+        }
+    }
+
+    /** Returns true if the serde of this column needs the headers of a row; see {@link RecordBatch#deserialize}. */
+    boolean usesHeaders() {
+        return serde != null && serde.usesHeaders();
+    }
+
+    /** Deserializes a row with its headers. The row becomes null if the serde returns null. */
+    void deserialize(int row, Headers headers) {
+        Codec<?> codec = serde;
+        if (codec == null) {
+            return;
+        }
+        codec.setHeaders(headers);
+        try {
+            if (get(row) == null) {
+                length[row] = NULL;
+            }
+        } finally {
+            codec.setHeaders(null);
         }
     }
 }

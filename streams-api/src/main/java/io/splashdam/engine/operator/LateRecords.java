@@ -3,6 +3,8 @@ package io.splashdam.engine.operator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 
 /**
  * Counts the records that arrived after their windows had closed. If the topology has a node for late records, they are
@@ -85,6 +87,6 @@ public final class LateRecords {
     }
 
     private static Header header(String name, long timeMs) {
-        return new Header(name, Long.toString(timeMs).getBytes(StandardCharsets.UTF_8));
+        return new RecordHeader(name, Long.toString(timeMs).getBytes(StandardCharsets.UTF_8));
     }
 }

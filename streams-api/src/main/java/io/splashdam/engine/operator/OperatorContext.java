@@ -1,10 +1,11 @@
 package io.splashdam.engine.operator;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Gives an operator access to its task. Each operator gets its context when the task is built. */
@@ -40,11 +41,11 @@ public interface OperatorContext {
     /** Returns an object that the operators of one task share. The first call with a name creates the object. */
     <T> T shared(String name, Supplier<T> factory);
 
-    /** Returns the serde of a store's keys, or the application's default. */
-    Serde<?> storeKeySerde(String name);
+    /** Returns the codec of a store's keys. */
+    Codec<?> storeKeyCodec(String name);
 
-    /** Returns the serde of a store's values, or the application's default. */
-    Serde<?> storeValueSerde(String name);
+    /** Returns the codec of a store's values. */
+    Codec<?> storeValueCodec(String name);
 
     /** Returns the window size of a window store in milliseconds. */
     long storeWindowSizeMs(String name);
@@ -72,12 +73,18 @@ public interface OperatorContext {
     boolean isCaching();
 
     /**
-     * Returns {@code chosen}, or the application's default serde if it is null.
+     * Returns the codec for keys in a store. It uses {@code chosen}, or the application's default serde if that is null.
      *
      * @throws RuntimeException if there is neither; the message says which setting to use
      */
-    Serde<?> keySerde(@Nullable Serde<?> chosen);
+    Codec<?> keyCodec(String store, @Nullable Serde<?> chosen);
 
-    /** Returns {@code chosen}, or the application's default serde for values if it is null. */
-    Serde<?> valueSerde(@Nullable Serde<?> chosen);
+    /** Returns the codec for values in a store, like {@link #keyCodec}. */
+    Codec<?> valueCodec(String store, @Nullable Serde<?> chosen);
+
+    /** Returns the application's default serde for keys. Throws an exception if it has none. */
+    Serde<?> defaultKeySerde();
+
+    /** Returns the application's default serde for values. Throws an exception if it has none. */
+    Serde<?> defaultValueSerde();
 }

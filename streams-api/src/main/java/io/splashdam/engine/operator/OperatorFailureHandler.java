@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator;
 
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.StateException;
-import io.splashdam.state.serde.SerdeMismatch;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -280,5 +283,39 @@ public final class RecordBatch {
         origins = from.origins;
         headers = from.headers;
         count = from.count;
+    }
+
+    /**
+     * Deserializes a row of a source. Serdes receive the headers, and their changes to them are kept. A row that has been
+     * deserialized before is not deserialized again.
+     *
+     * @param hasValues false if the values were not copied and cannot be read
+     * @throws UnreadableRecord if a serde throws an exception
+     */
+    public void deserialize(int row, boolean hasValues) {
+        if (!keys.usesHeaders() && !values.usesHeaders()) {
+            keys.get(row);
+            if (hasValues) {
+                values.get(row);
+            }
+            return;
+        }
+        Headers changed = new RecordHeaders(headers(row));
+        keys.deserialize(row, changed);
+        if (hasValues) {
+            values.deserialize(row, changed);
+            if (oldValues != null) {
+                // A deserializer may have removed the headers that it has read.
+                oldValues.deserialize(row, new RecordHeaders(headers(row)));
+            }
+        }
+        List<Header> result = List.of(changed.toArray());
+        if (row >= headers.length && !result.isEmpty()) {
+            ownHeaders = Arrays.copyOf(headers, Math.max(count, ownTimestampsMs.length));
+            headers = ownHeaders;
+        }
+        if (row < headers.length) {
+            headers[row] = result;
+        }
     }
 }

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +35,8 @@ public final class StoredRow {
         List<Header> headers = new ArrayList<>();
         for (int count = from.getInt(); count > 0; count--) {
             byte[] name = readSized(from);
-            headers.add(
-                    new Header(new String(name == null ? new byte[0] : name, StandardCharsets.UTF_8), readSized(from)));
+            headers.add(new RecordHeader(
+                    new String(name == null ? new byte[0] : name, StandardCharsets.UTF_8), readSized(from)));
         }
         return headers;
     }

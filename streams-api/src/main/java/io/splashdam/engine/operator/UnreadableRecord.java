@@ -1,6 +1,6 @@
 package io.splashdam.engine.operator;
 
-import io.splashdam.state.serde.Serde;
+import io.splashdam.engine.serde.Codec;
 
 /** Thrown when a serde cannot read the bytes of a record. */
 public final class UnreadableRecord extends RuntimeException {
@@ -8,7 +8,7 @@ public final class UnreadableRecord extends RuntimeException {
 
     private final RuntimeException failure;
 
-    UnreadableRecord(Serde<?> serde, int bytes, RuntimeException failure) {
+    UnreadableRecord(Codec<?> serde, int bytes, RuntimeException failure) {
         super(
                 bytes + " bytes cannot be read by "
                         + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure

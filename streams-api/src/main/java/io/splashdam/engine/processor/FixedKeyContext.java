@@ -1,29 +1,31 @@
 package io.splashdam.engine.processor;
 
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.FixedKeyProcessorContext;
 import io.splashdam.streams.processor.api.FixedKeyRecord;
 import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.serialization.Serde;
 
 /** The context of a processor of fixed keys, out of one of any. */
 record FixedKeyContext(ProcessorContext<Object, Object> context) implements FixedKeyProcessorContext<Object, Object> {
     @Override
-    public void forward(FixedKeyRecord<?, ?> record) {
-        context.forward(record.record());
+    public <K, V> void forward(FixedKeyRecord<K, V> record) {
+        context.forward(plain(record));
     }
 
     @Override
-    public void forward(FixedKeyRecord<?, ?> record, String childName) {
-        context.forward(record.record(), childName);
+    public <K, V> void forward(FixedKeyRecord<K, V> record, String childName) {
+        context.forward(plain(record), childName);
     }
 
     @Override
@@ -37,6 +39,11 @@ record FixedKeyContext(ProcessorContext<Object, Object> context) implements Fixe
     }
 
     @Override
+    public Map<String, Object> appConfigsWithPrefix(String prefix) {
+        return context.appConfigsWithPrefix(prefix);
+    }
+
+    @Override
     public Serde<?> keySerde() {
         return context.keySerde();
     }
@@ -47,7 +54,7 @@ record FixedKeyContext(ProcessorContext<Object, Object> context) implements Fixe
     }
 
     @Override
-    public String taskId() {
+    public TaskId taskId() {
         return context.taskId();
     }
 
@@ -84,5 +91,9 @@ record FixedKeyContext(ProcessorContext<Object, Object> context) implements Fixe
     @Override
     public long currentStreamTimeMs() {
         return context.currentStreamTimeMs();
+    }
+
+    private static <K, V> Record<K, V> plain(FixedKeyRecord<K, V> record) {
+        return new Record<>(record.key(), record.value(), record.timestamp(), record.headers());
     }
 }

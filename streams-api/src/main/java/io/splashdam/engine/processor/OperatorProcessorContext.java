@@ -11,11 +11,12 @@ import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.processor.api.RecordMetadata;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.serialization.Serde;
 
 /** What a processor sees of its task. Owned by the task's thread; for those who show it to the user in another form, too. */
 public final class OperatorProcessorContext implements ProcessorContext<Object, Object> {
@@ -72,15 +74,15 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     }
 
     @Override
-    public void forward(Record<?, ?> record) {
+    public <K, V> void forward(Record<K, V> record) {
         output.forward(batch(record));
     }
 
     @Override
-    public void forward(Record<?, ?> record, String childName) {
+    public <K, V> void forward(Record<K, V> record, String childName) {
         int child = output.indexOf(childName);
         if (child < 0) {
-            throw new IllegalArgumentException("Processor " + context.name() + " has no child " + childName + ", but "
+            throw new StreamsException("Processor " + context.name() + " has no child " + childName + ", but "
                     + output.children() + "; name the child with Named.as");
         }
         output.forward(batch(record), child);
@@ -92,7 +94,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         batch.keys().addObject(record.key());
         batch.values().addObject(record.value());
         batch.endRow(record.timestamp(), origin);
-        batch.setLastHeaders(record.headers().toList());
+        batch.setLastHeaders(List.of(record.headers().toArray()));
         return batch;
     }
 
@@ -107,25 +109,36 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     }
 
     @Override
+    public Map<String, Object> appConfigsWithPrefix(String prefix) {
+        Map<String, Object> found = new HashMap<>();
+        appConfigs().forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                found.put(key.substring(prefix.length()), value);
+            }
+        });
+        return found;
+    }
+
+    @Override
     public Serde<?> keySerde() {
-        return context.keySerde(null);
+        return context.defaultKeySerde();
     }
 
     @Override
     public Serde<?> valueSerde() {
-        return context.valueSerde(null);
+        return context.defaultValueSerde();
     }
 
     @Override
-    public String taskId() {
-        return context.taskId();
+    public TaskId taskId() {
+        return TaskId.parse(context.taskId());
     }
 
     @Override
     public Optional<RecordMetadata> recordMetadata() {
         return isInRecord && origin != OperatorFailure.NO_ORIGIN
                 ? Optional.of(
-                        new RecordMetadata(taskProgress.topic(), taskProgress.partition(), taskProgress.offset(origin)))
+                        new SourcePosition(taskProgress.topic(), taskProgress.partition(), taskProgress.offset(origin)))
                 : Optional.empty();
     }
 
@@ -135,11 +148,11 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         return (S) stores.computeIfAbsent(name, any -> {
             SharedStore shared = context.sharedStore(name);
             return shared != null
-                    ? StoreViews.ofShared(name, shared, context.storeKeySerde(name), context.storeValueSerde(name))
+                    ? StoreViews.ofShared(name, shared, context.storeKeyCodec(name), context.storeValueCodec(name))
                     : StoreViews.of(
                             store(name),
-                            context.storeKeySerde(name),
-                            context.storeValueSerde(name),
+                            context.storeKeyCodec(name),
+                            context.storeValueCodec(name),
                             context.storeWindowSizeMs(name),
                             taskProgress::recordDropped);
         });

@@ -6,11 +6,12 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.streams.processor.api.FixedKeyProcessor;
 import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
-import io.splashdam.streams.processor.api.FixedKeyRecord;
+import io.splashdam.streams.processor.api.InternalFixedKeyRecordFactory;
 import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.processor.api.Record;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** A user's processor as an operator. Owned by the task's thread. */
 public final class ProcessorOperator implements Operator {
@@ -59,7 +60,10 @@ public final class ProcessorOperator implements Operator {
             context.begin(in, row);
             try {
                 processor.process(new Record<>(
-                        in.keys().get(row), in.values().get(row), in.timestampMs(row), Headers.of(in.headers(row))));
+                        in.keys().get(row),
+                        in.values().get(row),
+                        in.timestampMs(row),
+                        new RecordHeaders(in.headers(row))));
             } finally {
                 context.end();
             }
@@ -91,7 +95,7 @@ public final class ProcessorOperator implements Operator {
 
         @Override
         public void process(Record<Object, Object> record) {
-            fixed.process(new FixedKeyRecord<>(record));
+            fixed.process(InternalFixedKeyRecordFactory.create(record));
         }
 
         @Override

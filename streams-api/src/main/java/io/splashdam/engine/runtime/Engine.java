@@ -59,7 +59,12 @@ public final class Engine implements AutoCloseable {
     private volatile Set<TaskId> runningTaskIds = Set.of();
 
     /** Creates an engine that obtains its transaction from the log client. */
-    public Engine(ProcessorTopology topology, TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener stores) {
+    public Engine(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            StoreOpener stores) {
         this(
                 topology,
                 taskPlan,

@@ -79,7 +79,11 @@ public final class GlobalStores implements AutoCloseable {
 
     /** Prepares the global stores of a topology without opening them. */
     public GlobalStores(
-            String applicationId, ProcessorTopology topology, DefaultSerdes serdes, LogClient logClient, StoreOpener opener) {
+            String applicationId,
+            ProcessorTopology topology,
+            DefaultSerdes serdes,
+            LogClient logClient,
+            StoreOpener opener) {
         this.applicationId = applicationId;
         this.topology = topology;
         this.serdes = serdes;

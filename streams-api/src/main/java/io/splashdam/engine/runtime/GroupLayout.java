@@ -90,7 +90,7 @@ public final class GroupLayout {
     }
 
     SubTopology part(TaskId task) {
-        SubTopology part = parts.get(task.subTopology());
+        SubTopology part = parts.get(task.subtopology());
         if (part == null) {
             throw new IllegalArgumentException("Expected a task of " + parts.keySet() + ", but found " + task);
         }

@@ -26,6 +26,14 @@ public interface LogClient {
     int partitionCount(String topic);
 
     /**
+     * Asks the brokers to create a topic as they do for a producer, if {@code auto.create.topics.enable} allows it. Returns
+     * false if the topic still does not exist.
+     */
+    default boolean autoCreate(String topic) {
+        return false;
+    }
+
+    /**
      * Returns the id of a topic, or an empty string if it is unknown. A topic that is deleted and created again gets a
      * new id.
      */

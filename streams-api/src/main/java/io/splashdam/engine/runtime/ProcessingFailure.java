@@ -1,13 +1,14 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.streams.errors.StreamsException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the user's code or an operator has thrown an exception, so that the application stops. Nothing that was
  * processed since the last commit is written.
  */
-public final class ProcessingFailure extends RuntimeException {
+public final class ProcessingFailure extends StreamsException {
     private static final long serialVersionUID = 1L;
 
     private ProcessingFailure(String message, @Nullable Throwable cause) {

@@ -74,7 +74,9 @@ public record TaskPlan(
      * it.
      */
     private static void align(
-            ProcessorTopology topology, Copartitioning copartitioning, Map<String, Integer> repartitionPartitionCounts) {
+            ProcessorTopology topology,
+            Copartitioning copartitioning,
+            Map<String, Integer> repartitionPartitionCounts) {
         for (Copartition copartition : topology.copartitions()) {
             List<String> open = copartition.topics().stream()
                     .filter(topic ->
@@ -92,7 +94,8 @@ public record TaskPlan(
      * Returns the number of partitions of a topic that flows back to an earlier sub-topology: it has as many as that
      * sub-topology has tasks. Returns {@code otherwise} for all other topics.
      */
-    private static int readBefore(ProcessorTopology topology, String topic, Map<Integer, Integer> partitions, int otherwise) {
+    private static int readBefore(
+            ProcessorTopology topology, String topic, Map<Integer, Integer> partitions, int otherwise) {
         return topology.subTopologies().stream()
                 .filter(part -> partitions.containsKey(part.id())
                         && part.sources().stream()
@@ -160,7 +163,8 @@ public record TaskPlan(
                 + "). Replace one of them by a topic of your own: write to it with to(), and read it with stream()");
     }
 
-    private static boolean reaches(ProcessorTopology topology, List<SubTopology> among, SubTopology from, SubTopology into) {
+    private static boolean reaches(
+            ProcessorTopology topology, List<SubTopology> among, SubTopology from, SubTopology into) {
         Set<SubTopology> seen = new LinkedHashSet<>(List.of(from));
         List<SubTopology> next = new ArrayList<>(seen);
         while (!next.isEmpty()) {

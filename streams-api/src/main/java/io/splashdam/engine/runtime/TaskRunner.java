@@ -312,7 +312,7 @@ final class TaskRunner {
         boolean hasChanged = false;
         try {
             for (Task task : upstreamFirst) {
-                if (task.id().subTopology() == subTopology && task.endInput(node)) {
+                if (task.id().subtopology() == subTopology && task.endInput(node)) {
                     drainLocalPartitions();
                     hasChanged = true;
                 }

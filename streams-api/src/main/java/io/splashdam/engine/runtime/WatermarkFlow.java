@@ -45,7 +45,7 @@ final class WatermarkFlow {
         for (Task task : upstreamFirst) {
             if (task.usesWatermarks()) {
                 for (Task before : this.upstreamFirst) {
-                    if (before.id().subTopology() != task.id().subTopology()
+                    if (before.id().subtopology() != task.id().subtopology()
                             && WatermarkedSubTopologies.feeds(topology, part(parts, before), part(parts, task))) {
                         if (!task.watermarks().has(before.id().toString())) {
                             task.watermarks().addTask(before.id().toString());
@@ -61,7 +61,7 @@ final class WatermarkFlow {
     }
 
     private static SubTopology part(Map<Integer, SubTopology> parts, Task task) {
-        SubTopology found = parts.get(task.id().subTopology());
+        SubTopology found = parts.get(task.id().subtopology());
         if (found == null) {
             throw new IllegalStateException("Expected a sub-topology of task " + task.id() + ", but found none");
         }

@@ -1,20 +1,20 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
-import io.splashdam.state.serde.Serializer;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.util.Arrays;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /** What all views of a store of keys have in common: each way to ask for several entries is one for a range of bytes. */
 public abstract class KeyRanges<K, V> implements ReadOnlyKeyValueStore<K, V> {
-    private final Serde<K> keySerde;
+    private final Codec<K> keySerde;
 
-    protected KeyRanges(Serde<K> keySerde) {
+    protected KeyRanges(Codec<K> keySerde) {
         this.keySerde = keySerde;
     }
 

@@ -1,9 +1,9 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StorePage;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.state.KeyValueIterator;
 import java.util.ArrayDeque;
@@ -21,8 +21,8 @@ public final class KeyValuePages<K, V> implements KeyValueIterator<K, V> {
     private final int parts;
     private final Asked asked;
     private final KeyRange keys;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Codec<K> keySerde;
+    private final Codec<V> valueSerde;
     private final boolean isPrefixKept;
     private int part;
     private int prefixBytes;
@@ -37,7 +37,7 @@ public final class KeyValuePages<K, V> implements KeyValueIterator<K, V> {
 
     /** @param isPrefixKept true: the serde reads what lies before a value, too */
     public KeyValuePages(
-            int parts, Asked asked, KeyRange keys, Serde<K> keySerde, Serde<V> valueSerde, boolean isPrefixKept) {
+            int parts, Asked asked, KeyRange keys, Codec<K> keySerde, Codec<V> valueSerde, boolean isPrefixKept) {
         this.parts = parts;
         this.asked = asked;
         this.keys = keys;

@@ -1,10 +1,10 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.KeyValueStore;
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** A store of bytes in its own types. Owned by the task's thread. */
 class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> {
     private final io.splashdam.state.KeyValueStore store;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Codec<K> keySerde;
+    private final Codec<V> valueSerde;
     private final ByteSink bytes = new ByteSink(64);
 
-    KeyValueView(io.splashdam.state.KeyValueStore store, Serde<K> keySerde, Serde<V> valueSerde) {
+    KeyValueView(io.splashdam.state.KeyValueStore store, Codec<K> keySerde, Codec<V> valueSerde) {
         super(keySerde);
         this.store = store;
         this.keySerde = keySerde;

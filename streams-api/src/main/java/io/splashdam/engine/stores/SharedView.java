@@ -1,7 +1,7 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.KeyValueStore;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 class SharedView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> {
     private final String name;
     private final SharedStore shared;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Codec<K> keySerde;
+    private final Codec<V> valueSerde;
 
-    SharedView(String name, SharedStore shared, Serde<K> keySerde, Serde<V> valueSerde) {
+    SharedView(String name, SharedStore shared, Codec<K> keySerde, Codec<V> valueSerde) {
         super(keySerde);
         this.name = name;
         this.shared = shared;

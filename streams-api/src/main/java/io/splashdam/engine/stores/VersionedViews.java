@@ -1,10 +1,10 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.VersionedStore;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import io.splashdam.streams.state.ReadOnlyVersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedRecord;
@@ -19,38 +19,38 @@ public final class VersionedViews {
 
     /** Versions of all parts. {@code partOf} says which part has a key's bytes. Any thread, if {@code asked} allows it. */
     public static <K, V> ReadOnlyVersionedKeyValueStore<K, V> versions(
-            WindowEntries.Asked asked, ToIntFunction<byte[]> partOf, Serde<K> keySerde, Serde<V> valueSerde) {
+            WindowEntries.Asked asked, ToIntFunction<byte[]> partOf, Codec<K> keySerde, Codec<V> valueSerde) {
         return new Parts<>(asked, partOf, keySerde, valueSerde);
     }
 
     static <K, V> VersionedKeyValueStore<K, V> ofTask(
-            KeyValueStore store, Serde<K> keySerde, Serde<V> valueSerde, Runnable dropped) {
+            KeyValueStore store, Codec<K> keySerde, Codec<V> valueSerde, Runnable dropped) {
         return new OfTask<>(store, keySerde, valueSerde, dropped);
     }
 
-    private static <T> byte[] bytes(Serde<T> serde, T of) {
+    private static <T> byte[] bytes(Codec<T> serde, T of) {
         ByteSink sink = new ByteSink(64);
         SerdeMismatch.write(serde, of, sink);
         return Arrays.copyOf(sink.array(), sink.size());
     }
 
-    private static <V> @Nullable VersionedRecord<V> typed(VersionedStore.@Nullable Version found, Serde<V> serde) {
+    private static <V> @Nullable VersionedRecord<V> typed(VersionedStore.@Nullable Version found, Codec<V> serde) {
         return found == null ? null : typedFound(found, serde);
     }
 
-    private static <V> VersionedRecord<V> typedFound(VersionedStore.Version found, Serde<V> serde) {
+    private static <V> VersionedRecord<V> typedFound(VersionedStore.Version found, Codec<V> serde) {
         V value = serde.deserialize(found.value(), 0, found.value().length);
         return found.validToMs() == VersionedStore.VALID_TO_UNDEFINED
                 ? new VersionedRecord<>(value, found.validFromMs())
                 : new VersionedRecord<>(value, found.validFromMs(), found.validToMs());
     }
 
-    private static <V> List<VersionedRecord<V>> typedAll(List<VersionedStore.Version> found, Serde<V> serde) {
+    private static <V> List<VersionedRecord<V>> typedAll(List<VersionedStore.Version> found, Codec<V> serde) {
         return found.stream().map(version -> typedFound(version, serde)).toList();
     }
 
     private record Parts<K, V>(
-            WindowEntries.Asked asked, ToIntFunction<byte[]> partOf, Serde<K> keySerde, Serde<V> valueSerde)
+            WindowEntries.Asked asked, ToIntFunction<byte[]> partOf, Codec<K> keySerde, Codec<V> valueSerde)
             implements ReadOnlyVersionedKeyValueStore<K, V> {
         @Override
         public @Nullable VersionedRecord<V> get(K key) {
@@ -83,11 +83,11 @@ public final class VersionedViews {
 
     private static final class OfTask<K, V> implements VersionedKeyValueStore<K, V> {
         private final VersionedStore store;
-        private final Serde<K> keySerde;
-        private final Serde<V> valueSerde;
+        private final Codec<K> keySerde;
+        private final Codec<V> valueSerde;
         private final Runnable dropped;
 
-        OfTask(KeyValueStore store, Serde<K> keySerde, Serde<V> valueSerde, Runnable dropped) {
+        OfTask(KeyValueStore store, Codec<K> keySerde, Codec<V> valueSerde, Runnable dropped) {
             this.dropped = dropped;
             this.store = new VersionedStore(store);
             this.keySerde = keySerde;

@@ -1,9 +1,9 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StorePage;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class WindowEntries<K, V> {
     private final int parts;
     private final Asked asked;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Codec<K> keySerde;
+    private final Codec<V> valueSerde;
     private final long windowSizeMs;
     private final boolean isPrefixKept;
 
@@ -41,13 +41,13 @@ public final class WindowEntries<K, V> {
      *
      * @param windowSizeMs negative: sessions
      */
-    public WindowEntries(int parts, Asked asked, Serde<K> keySerde, Serde<V> valueSerde, long windowSizeMs) {
+    public WindowEntries(int parts, Asked asked, Codec<K> keySerde, Codec<V> valueSerde, long windowSizeMs) {
         this(parts, asked, keySerde, valueSerde, windowSizeMs, false);
     }
 
     /** @param isPrefixKept true: the serde reads what lies before a value, too */
     public WindowEntries(
-            int parts, Asked asked, Serde<K> keySerde, Serde<V> valueSerde, long windowSizeMs, boolean isPrefixKept) {
+            int parts, Asked asked, Codec<K> keySerde, Codec<V> valueSerde, long windowSizeMs, boolean isPrefixKept) {
         this.isPrefixKept = isPrefixKept;
         this.parts = parts;
         this.asked = asked;

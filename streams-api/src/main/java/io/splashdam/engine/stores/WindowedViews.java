@@ -1,8 +1,8 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
@@ -43,15 +43,15 @@ public final class WindowedViews {
         };
     }
 
-    static StateStore ofTask(KeyValueStore store, Serde<Object> keySerde, Serde<Object> valueSerde, long windowSizeMs) {
+    static StateStore ofTask(KeyValueStore store, Codec<Object> keySerde, Codec<Object> valueSerde, long windowSizeMs) {
         return ofTask(store, keySerde, valueSerde, windowSizeMs, false);
     }
 
     /** @param isPrefixKept true: the serde reads what lies before the value, too */
     static StateStore ofTask(
             KeyValueStore store,
-            Serde<Object> keySerde,
-            Serde<Object> valueSerde,
+            Codec<Object> keySerde,
+            Codec<Object> valueSerde,
             long windowSizeMs,
             boolean isPrefixKept) {
         return switch (store.spec().shape().kind()) {
@@ -69,7 +69,7 @@ public final class WindowedViews {
     }
 
     static TimestampedWindowStore<Object, Object> ofTimestampedTask(
-            KeyValueStore store, Serde<Object> keySerde, Serde<ValueAndTimestamp<Object>> stored, long windowSizeMs) {
+            KeyValueStore store, Codec<Object> keySerde, Codec<ValueAndTimestamp<Object>> stored, long windowSizeMs) {
         return new TaskTimestampedWindows(
                 store, stored, new WindowEntries<>(1, only(store), keySerde, stored, windowSizeMs, true));
     }
@@ -146,10 +146,10 @@ public final class WindowedViews {
 
     private static class TaskWindows<K, V> extends Windows<K, V> implements WindowStore<K, V> {
         private final io.splashdam.state.WindowStore store;
-        private final Serde<V> valueSerde;
+        private final Codec<V> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
 
-        TaskWindows(KeyValueStore store, Serde<V> valueSerde, WindowEntries<K, V> entries) {
+        TaskWindows(KeyValueStore store, Codec<V> valueSerde, WindowEntries<K, V> entries) {
             super(entries, key -> 0);
             this.store = new io.splashdam.state.WindowStore(store);
             this.valueSerde = valueSerde;
@@ -170,13 +170,13 @@ public final class WindowedViews {
             implements TimestampedWindowStore<Object, Object> {
         TaskTimestampedWindows(
                 KeyValueStore store,
-                Serde<ValueAndTimestamp<Object>> stored,
+                Codec<ValueAndTimestamp<Object>> stored,
                 WindowEntries<Object, ValueAndTimestamp<Object>> entries) {
             super(store, stored, entries);
         }
     }
 
-    private static <V> byte[] serialized(Serde<V> serde, V value, ByteSink bytes) {
+    private static <V> byte[] serialized(Codec<V> serde, V value, ByteSink bytes) {
         bytes.clear();
         serde.serialize(value, bytes);
         return Arrays.copyOf(bytes.array(), bytes.size());
@@ -235,10 +235,10 @@ public final class WindowedViews {
 
     private static final class TaskSessions<K, V> extends Sessions<K, V> implements SessionStore<K, V> {
         private final io.splashdam.state.SessionStore store;
-        private final Serde<V> valueSerde;
+        private final Codec<V> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
 
-        TaskSessions(KeyValueStore store, Serde<V> valueSerde, WindowEntries<K, V> entries) {
+        TaskSessions(KeyValueStore store, Codec<V> valueSerde, WindowEntries<K, V> entries) {
             super(entries, key -> 0);
             this.store = new io.splashdam.state.SessionStore(store);
             this.valueSerde = valueSerde;

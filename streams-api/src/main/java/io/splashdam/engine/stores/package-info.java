@@ -1,12 +1,7 @@
 /**
- * What users hold in their hands of a store: its typed views, and the words for what it keeps.
+ * Implements the interfaces of {@code io.splashdam.streams.state} over the bytes of {@code io.splashdam.state}.
  *
- * <pre>
- *   ReadOnlyKeyValueStore ◄── KeyValueStore ◄── TimestampedKeyValueStore      views over the bytes of {@code io.splashdam.state}
- *        └─► KeyValueIterator ─► KeyValue          Stores ─► StoreBuilder ─► Topology.addStateStore
- * </pre>
- *
- * A view belongs to the thread that its store belongs to, unless it says otherwise.
+ * <p>A view belongs to the thread of its store, unless its description says otherwise.
  */
 @NullMarked
 package io.splashdam.engine.stores;

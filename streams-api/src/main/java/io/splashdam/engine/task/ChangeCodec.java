@@ -2,8 +2,8 @@ package io.splashdam.engine.task;
 
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 
 /**
  * Reads and writes the changes of a table as values of a repartition topic. The format is that of Kafka Streams 3.6 and
@@ -31,7 +31,7 @@ final class ChangeCodec {
         return !in.values().isNull(row) || old != null && !old.isNull(row);
     }
 
-    void encode(RecordBatch in, int row, Serde<?> serde, ByteSink into) {
+    void encode(RecordBatch in, int row, Codec<?> serde, ByteSink into) {
         Column old = in.oldValues();
         boolean hasOld = old != null && !old.isNull(row);
         boolean hasNew = !in.values().isNull(row);
@@ -52,7 +52,7 @@ final class ChangeCodec {
     }
 
     /** Decodes a batch to rows with their old and new values. The result is valid until the next call. */
-    RecordBatch decode(RecordBatch in, Serde<?> keySerde, Serde<?> valueSerde) {
+    RecordBatch decode(RecordBatch in, Codec<?> keySerde, Codec<?> valueSerde) {
         decoded.clear();
         decoded.keys().borrow(in.keys());
         decoded.keys().serde(keySerde);

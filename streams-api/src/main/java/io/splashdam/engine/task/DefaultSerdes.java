@@ -1,8 +1,9 @@
 package io.splashdam.engine.task;
 
-import io.splashdam.state.serde.Serde;
+import io.splashdam.engine.serde.ConfiguredSerde;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public record DefaultSerdes(
      * names {@code node} if there is neither.
      */
     public Serde<?> key(String node, @Nullable Serde<?> chosen) {
-        return present("key", node, chosen != null ? chosen : key);
+        return present("key", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(key));
     }
 
     /**
@@ -37,7 +38,7 @@ public record DefaultSerdes(
      * names {@code node} if there is neither.
      */
     public Serde<?> value(String node, @Nullable Serde<?> chosen) {
-        return present("value", node, chosen != null ? chosen : value);
+        return present("value", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(value));
     }
 
     private static Serde<?> present(String what, String node, @Nullable Serde<?> serde) {

@@ -6,7 +6,8 @@ import io.splashdam.engine.operator.UnreadableRecord;
 import java.util.BitSet;
 
 /**
- * Deserializes all records that enter a task, so that unreadable ones are skipped before an operator receives them.
+ * Deserializes all records that enter a task, so that serdes receive their headers, and unreadable records are
+ * skipped before an operator receives them.
  *
  * <p>Owned by the task's thread.
  */
@@ -35,10 +36,7 @@ final class EagerDeserializer {
         unreadable.clear();
         for (int row = 0; row < in.count(); row++) {
             try {
-                in.keys().get(row);
-                if (isValueCopied) {
-                    in.values().get(row);
-                }
+                in.deserialize(row, isValueCopied);
             } catch (UnreadableRecord e) {
                 taskProgress.currentBatch(in);
                 policy.handleUnreadable(source, in, row, e);

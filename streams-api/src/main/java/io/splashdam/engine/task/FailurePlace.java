@@ -1,7 +1,8 @@
 package io.splashdam.engine.task;
 
-import io.splashdam.engine.processor.Headers;
 import io.splashdam.streams.errors.ErrorHandlerContext;
+import io.splashdam.streams.processor.TaskId;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link ErrorHandlerContext}. */
@@ -12,7 +13,7 @@ public record FailurePlace(
         long offset,
         Headers headers,
         String processorNodeId,
-        String taskId,
+        TaskId taskId,
         long timestamp,
         byte @Nullable [] sourceRawKey,
         byte @Nullable [] sourceRawValue)

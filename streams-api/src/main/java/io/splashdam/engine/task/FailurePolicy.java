@@ -1,24 +1,27 @@
 package io.splashdam.engine.task;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.UnreadableRecord;
-import io.splashdam.engine.processor.Headers;
-import io.splashdam.streams.errors.ConsumerRecord;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
-import io.splashdam.streams.errors.ProducerRecord;
 import io.splashdam.streams.errors.ProductionExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.Record;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +36,14 @@ import org.jspecify.annotations.Nullable;
 final class FailurePolicy implements OperatorFailureHandler {
     private static final byte[] NOTHING = {};
 
-    private final String taskId;
+    private final TaskId taskId;
     private final TaskProgress taskProgress;
     private final ExceptionHandlers handlers;
     private final Outputs outputs;
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
 
-    FailurePolicy(String taskId, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
+    FailurePolicy(TaskId taskId, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
         this.taskId = taskId;
         this.taskProgress = taskProgress;
         this.handlers = handlers;
@@ -75,9 +78,13 @@ final class FailurePolicy implements OperatorFailureHandler {
                 context.partition(),
                 context.offset(),
                 context.timestamp(),
+                TimestampType.CREATE_TIME,
+                key == null ? -1 : key.length,
+                value == null ? -1 : value.length,
                 key,
                 value,
-                context.headers());
+                context.headers(),
+                Optional.empty());
         DeserializationExceptionHandler.Response response;
         try {
             response = handlers.deserialization().handleError(context, record, cause.failure());
@@ -124,7 +131,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     private static @Nullable Record<?, ?> record(RecordBatch in, int row) {
         try {
             return new Record<>(
-                    in.keys().get(row), in.values().get(row), in.timestampMs(row), Headers.of(in.headers(row)));
+                    in.keys().get(row), in.values().get(row), in.timestampMs(row), new RecordHeaders(in.headers(row)));
         } catch (UnreadableRecord e) {
             // The exception was caused by deserializing this record.
             return null;
@@ -152,7 +159,7 @@ final class FailurePolicy implements OperatorFailureHandler {
                 in.timestampMs(row),
                 in.keys().get(row),
                 in.values().get(row),
-                Headers.of(in.headers(row)));
+                new RecordHeaders(in.headers(row)));
         ProductionExceptionHandler.Response response;
         try {
             response = handlers.production().handleSerializationError(describe(sink, in, row), record, cause, origin);
@@ -203,7 +210,7 @@ final class FailurePolicy implements OperatorFailureHandler {
                     null,
                     -1,
                     -1,
-                    Headers.of(in.headers(row)),
+                    new RecordHeaders(in.headers(row)),
                     operator,
                     taskId,
                     in.timestampMs(row),
@@ -214,7 +221,7 @@ final class FailurePolicy implements OperatorFailureHandler {
                 taskProgress.topic(),
                 taskProgress.partition(),
                 taskProgress.offset(in.origin(row)),
-                Headers.of(in.headers(row)),
+                new RecordHeaders(in.headers(row)),
                 operator,
                 taskId,
                 in.timestampMs(row),
@@ -223,7 +230,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     private ErrorHandlerContext describePunctuation(String operator) {
-        return new FailurePlace(null, -1, -1, Headers.of(List.of()), operator, taskId, -1, null, null);
+        return new FailurePlace(null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null);
     }
 
     private void skip(List<ProducerRecord<byte[], byte[]>> deadLetters) {
@@ -237,7 +244,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         byte[] value = letter.value();
         Integer chosen = letter.partition();
         Long timestamp = letter.timestamp();
-        List<Header> headers = letter.headers().toList();
+        List<Header> headers = List.of(letter.headers().toArray());
         topic.append(
                 chosen != null ? chosen : partition(key, topic.partitionCount()),
                 timestamp != null ? timestamp : taskProgress.wallClockMs(),

@@ -4,8 +4,8 @@ import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.RowPartitioner;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +14,8 @@ final class LocalExchange implements Operator {
     private static final byte[] NOTHING = {};
 
     private final List<LocalPartition> partitions;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final boolean isValueCopied;
     private final SinkSerializer serializer;
     private final String topic;
@@ -32,8 +32,6 @@ final class LocalExchange implements Operator {
     LocalExchange(
             String topic,
             List<LocalPartition> partitions,
-            Serde<?> keySerde,
-            Serde<?> valueSerde,
             boolean isValueCopied,
             @Nullable RowPartitioner partitioner,
             SinkSerializer serializer) {
@@ -41,8 +39,8 @@ final class LocalExchange implements Operator {
         this.topic = topic;
         this.partitioner = partitioner;
         this.partitions = partitions;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.keySerde = serializer.keyCodec();
+        this.valueSerde = serializer.valueCodec();
         this.isValueCopied = isValueCopied;
     }
 
@@ -55,6 +53,7 @@ final class LocalExchange implements Operator {
     }
 
     private void route(RecordBatch in, int row) {
+        serializer.begin(in, row);
         Column keys = in.keys();
         byte[] bytes;
         int at;
@@ -124,7 +123,7 @@ final class LocalExchange implements Operator {
             addValue(old, row, pendingOld);
         }
         pending.endRow(in.timestampMs(row), in.origin(row));
-        pending.setLastHeaders(in.headers(row));
+        pending.setLastHeaders(serializer.headers(in, row));
     }
 
     private LocalPartition partitionOf(byte[] keyBytes, int at, int length) {
@@ -142,6 +141,7 @@ final class LocalExchange implements Operator {
         if (values.isNull(row)) {
             into.addNull();
         } else if (isValueCopied) {
+            serializer.bindHeaders();
             value.clear();
             values.serialize(row, valueSerde, value);
             into.addBytes(value.array(), 0, value.size());

@@ -1,10 +1,10 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 
 /** The serde of values that a {@link LocalExchange} did not copy. Such a value is present but cannot be read. */
-enum OmittedValueSerde implements Serde<Object> {
+enum OmittedValueSerde implements Codec<Object> {
     INSTANCE;
 
     @Override

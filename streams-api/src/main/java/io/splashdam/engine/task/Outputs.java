@@ -1,7 +1,7 @@
 package io.splashdam.engine.task;
 
-import io.splashdam.engine.operator.Header;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
 public interface Outputs {

@@ -2,12 +2,15 @@ package io.splashdam.engine.task;
 
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.processor.Headers;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.streams.errors.ProducerRecord;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,24 +22,61 @@ final class SinkSerializer {
     private final String topic;
     private final FailurePolicy policy;
 
-    SinkSerializer(String sink, String topic, FailurePolicy policy) {
+    private final Codec<?> keyCodec;
+    private final Codec<?> valueCodec;
+    private final boolean usesHeaders;
+
+    /** The headers of the current row, to which the serdes may add. Null if they do not use headers. */
+    private @Nullable Headers headers;
+
+    SinkSerializer(String sink, String topic, Codec<?> keyCodec, Codec<?> valueCodec, FailurePolicy policy) {
+        this.keyCodec = keyCodec;
+        this.valueCodec = valueCodec;
+        this.usesHeaders = keyCodec.usesHeaders() || valueCodec.usesHeaders();
         this.sink = sink;
         this.topic = topic;
         this.policy = policy;
     }
 
+    Codec<?> keyCodec() {
+        return keyCodec;
+    }
+
+    Codec<?> valueCodec() {
+        return valueCodec;
+    }
+
+    /** Must be called before the key and the value of a row are serialized. */
+    void begin(RecordBatch in, int row) {
+        if (usesHeaders) {
+            headers = new RecordHeaders(in.headers(row));
+            bindHeaders();
+        }
+    }
+
+    /** Passes the headers of the current row to the codecs. The reader of an in-memory partition shares these codecs. */
+    void bindHeaders() {
+        keyCodec.setHeaders(headers);
+        valueCodec.setHeaders(headers);
+    }
+
+    /** Returns the headers of the current row, with the changes that the serdes have made. */
+    List<Header> headers(RecordBatch in, int row) {
+        return headers == null ? in.headers(row) : List.of(headers.toArray());
+    }
+
     /** Serializes a key. Returns false if the record is to be skipped. */
-    boolean writeKey(RecordBatch in, int row, Serde<?> serde, ByteSink into) {
+    boolean writeKey(RecordBatch in, int row, Codec<?> serde, ByteSink into) {
         return write(in.keys(), in, row, serde, into, SerializationExceptionOrigin.KEY);
     }
 
     /** Serializes a value. Returns false if the record is to be skipped. */
-    boolean writeValue(RecordBatch in, int row, Serde<?> serde, ByteSink into) {
+    boolean writeValue(RecordBatch in, int row, Codec<?> serde, ByteSink into) {
         return write(in.values(), in, row, serde, into, SerializationExceptionOrigin.VALUE);
     }
 
     /** Serializes the old and the new value of a table's change. Returns false if the record is to be skipped. */
-    boolean writeChange(RecordBatch in, int row, ChangeCodec changeCodec, Serde<?> serde, ByteSink into) {
+    boolean writeChange(RecordBatch in, int row, ChangeCodec changeCodec, Codec<?> serde, ByteSink into) {
         into.clear();
         try {
             changeCodec.encode(in, row, serde, into);
@@ -51,7 +91,7 @@ final class SinkSerializer {
             Column column,
             RecordBatch in,
             int row,
-            Serde<?> serde,
+            Codec<?> serde,
             ByteSink into,
             SerializationExceptionOrigin origin) {
         into.clear();
@@ -77,7 +117,7 @@ final class SinkSerializer {
     private void refuse(
             RecordBatch in, int row, byte @Nullable [] key, byte @Nullable [] value, RuntimeException cause) {
         ProducerRecord<byte[], byte[]> record =
-                new ProducerRecord<>(topic, null, in.timestampMs(row), key, value, Headers.of(in.headers(row)));
+                new ProducerRecord<>(topic, null, in.timestampMs(row), key, value, new RecordHeaders(in.headers(row)));
         policy.handleRejected(sink, in, row, record, cause);
     }
 

@@ -94,7 +94,7 @@ public final class Task implements AutoCloseable {
      */
     public void process(String topic, int partition, long baseOffset, RecordBatch batch) {
         TaskSource source = taskSource(topic);
-        taskProgress.beginBatch(source.topicInLog() == null ? topic : source.topicInLog(), partition, baseOffset);
+        taskProgress.beginBatch(source.topicInLog(), partition, baseOffset);
         batch.keys().serde(source.keySerde());
         ChangeCodec changeCodec = source.changes();
         if (changeCodec != null) {

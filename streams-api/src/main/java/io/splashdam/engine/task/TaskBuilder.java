@@ -12,6 +12,8 @@ import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.operator.RowTopicExtractor;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.TaskThread;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.time.CombinedWatermark;
 import io.splashdam.engine.topology.FlushStages;
@@ -26,7 +28,6 @@ import io.splashdam.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a task from its sub-topology. Each instance builds one task and is used by the thread that starts it. */
@@ -85,10 +87,7 @@ public final class TaskBuilder {
         this.taskProgress = new TaskProgress(
                 WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null);
         this.policy = new FailurePolicy(
-                new TaskId(part.id(), partition).toString(),
-                taskProgress,
-                environment.handlers(),
-                environment.outputs());
+                new TaskId(part.id(), partition), taskProgress, environment.handlers(), environment.outputs());
         this.punctuations = new Punctuations(policy.failureHandler());
         this.topology = topology;
         this.part = part;
@@ -152,8 +151,7 @@ public final class TaskBuilder {
         Map<String, TaskSource> sources = new LinkedHashMap<>();
         for (TopologyNode topologyNode : part.nodes()) {
             if (topologyNode instanceof SourceNode source) {
-                TaskSource entry = source(source);
-                source.topics().forEach(topic -> sources.put(topic, entry));
+                source.topics().forEach(topic -> sources.put(topic, source(source, topic)));
             } else if (topologyNode instanceof ProcessorNode processor) {
                 join(topologyNode, operator(processor, stores));
             } else if (topologyNode instanceof SinkNode sink) {
@@ -194,29 +192,32 @@ public final class TaskBuilder {
         topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, isGuarded));
     }
 
-    private TaskSource source(SourceNode source) {
+    private TaskSource source(SourceNode source, String topic) {
         boolean isLocal = environment.localPartitions() != null;
-        boolean isValueless = isLocal && source.topics().stream().allMatch(topic -> isValueless(topology, topic));
-        boolean isOfChanges = !isLocal && source.topics().stream().allMatch(topology::hasChangeValues);
-        Serde<?> keySerde = environment.serdes().key(source.name(), source.keySerde());
-        String topicInLog = topicInLog(source);
+        boolean isValueless = isLocal && isValueless(topology, topic);
+        boolean isOfChanges = !isLocal && topology.hasChangeValues(topic);
+        String topicInLog = topicInLog(topic);
+        Codec<?> keyCodec = Codecs.forTopic(environment.serdes().key(source.name(), source.keySerde()), topicInLog);
+        Codec<?> valueCodec = isValueless
+                ? OmittedValueSerde.INSTANCE
+                : Codecs.forTopic(environment.serdes().value(source.name(), source.valueSerde()), topicInLog);
+        boolean isEager = policy.isDeserializingEagerly()
+                || source.timestampExtractor() != null
+                || keyCodec.usesHeaders()
+                || valueCodec.usesHeaders();
         return new TaskSource(
                 topicInLog,
                 new TaskInput(
                         output(source.name()),
                         taskProgress,
                         punctuations,
-                        topicInLog == null ? source.topics().get(0) : topicInLog,
+                        topicInLog,
                         partition,
                         needsProgress(),
-                        policy.isDeserializingEagerly()
-                                ? new EagerDeserializer(source.name(), policy, taskProgress, !isValueless)
-                                : null,
-                        policy.failureHandler() != null || policy.isDeserializingEagerly()),
-                keySerde,
-                isValueless
-                        ? OmittedValueSerde.INSTANCE
-                        : environment.serdes().value(source.name(), source.valueSerde()),
+                        isEager ? new EagerDeserializer(source.name(), policy, taskProgress, !isValueless) : null,
+                        policy.failureHandler() != null || isEager),
+                keyCodec,
+                valueCodec,
                 new TimestampAssigner(
                         source.name(),
                         source.timestampExtractor() instanceof RowTimestampExtractor times ? times : null),
@@ -224,10 +225,9 @@ public final class TaskBuilder {
                 isOfChanges ? new ChangeCodec() : null);
     }
 
-    /** Returns the name that a repartition topic would have on a cluster, or null for other topics. */
-    private @Nullable String topicInLog(SourceNode source) {
-        String topic = source.topics().get(0);
-        return topology.isRepartition(topic) ? environment.applicationId() + "-" + topic : null;
+    /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */
+    private String topicInLog(String topic) {
+        return topology.isRepartition(topic) ? environment.applicationId() + "-" + topic : topic;
     }
 
     private boolean needsProgress() {
@@ -255,18 +255,25 @@ public final class TaskBuilder {
         Serde<?> keySerde = serdes.key(sink.name(), sink.keySerde());
         if (localPartitions != null) {
             boolean isValueless = isValueless(topology, sink.topic());
-            Serde<?> valueSerde =
-                    isValueless ? OmittedValueSerde.INSTANCE : serdes.value(sink.name(), sink.valueSerde());
+            String topic = topicInLog(sink.topic());
+            Codec<?> valueCodec = isValueless
+                    ? OmittedValueSerde.INSTANCE
+                    : Codecs.forTopic(serdes.value(sink.name(), sink.valueSerde()), topic);
             return new LocalExchange(
                     sink.topic(),
                     localPartitions,
-                    keySerde,
-                    valueSerde,
                     !isValueless,
                     partitioner,
-                    new SinkSerializer(sink.name(), sink.topic(), policy));
+                    new SinkSerializer(
+                            sink.name(), sink.topic(), Codecs.forTopic(keySerde, topic), valueCodec, policy));
         }
         Serde<?> valueSerde = serdes.value(sink.name(), sink.valueSerde());
+        Function<String, SinkSerializer> serializers = topic -> new SinkSerializer(
+                sink.name(),
+                topic,
+                Codecs.forTopic(keySerde, topicInLog(topic)),
+                Codecs.forTopic(valueSerde, topicInLog(topic)),
+                policy);
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
             return new DynamicTopicSink(
                     topics,
@@ -276,11 +283,9 @@ public final class TaskBuilder {
                             partitioner,
                             keyEndBytes,
                             environment.outputs().topic(topic),
-                            keySerde,
-                            valueSerde,
                             null,
                             partition,
-                            new SinkSerializer(sink.name(), topic, policy)));
+                            serializers.apply(topic)));
         }
         Outputs.TopicOutput topic =
                 environment.outputs().topic(environment.logTopic().apply(sink.topic()));
@@ -289,11 +294,9 @@ public final class TaskBuilder {
                 partitioner,
                 keyEndBytes,
                 topic,
-                keySerde,
-                valueSerde,
                 topology.hasChangeValues(sink.topic()) ? new ChangeCodec() : null,
                 partition,
-                new SinkSerializer(sink.name(), sink.topic(), policy));
+                serializers.apply(sink.topic()));
     }
 
     /** Returns true if no operator behind a repartition topic reads values. */
@@ -400,8 +403,8 @@ public final class TaskBuilder {
         }
 
         @Override
-        public Serde<?> storeKeySerde(String name) {
-            return keySerde(topology.storeSerdes(name).key());
+        public Codec<?> storeKeyCodec(String name) {
+            return keyCodec(name, topology.storeSerdes(name).key());
         }
 
         @Override
@@ -410,8 +413,8 @@ public final class TaskBuilder {
         }
 
         @Override
-        public Serde<?> storeValueSerde(String name) {
-            return valueSerde(topology.storeSerdes(name).value());
+        public Codec<?> storeValueCodec(String name) {
+            return valueCodec(name, topology.storeSerdes(name).value());
         }
 
         @Override
@@ -422,13 +425,25 @@ public final class TaskBuilder {
         }
 
         @Override
-        public Serde<?> keySerde(@Nullable Serde<?> chosen) {
-            return environment.serdes().key(node.name(), chosen);
+        public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
+            return Codecs.forStore(
+                    environment.serdes().key(node.name(), chosen), topology.storeTopic(applicationId(), store));
         }
 
         @Override
-        public Serde<?> valueSerde(@Nullable Serde<?> chosen) {
-            return environment.serdes().value(node.name(), chosen);
+        public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
+            return Codecs.forStore(
+                    environment.serdes().value(node.name(), chosen), topology.storeTopic(applicationId(), store));
+        }
+
+        @Override
+        public Serde<?> defaultKeySerde() {
+            return environment.serdes().key(node.name(), null);
+        }
+
+        @Override
+        public Serde<?> defaultValueSerde() {
+            return environment.serdes().value(node.name(), null);
         }
     }
 }

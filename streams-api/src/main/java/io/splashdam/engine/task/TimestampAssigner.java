@@ -3,6 +3,7 @@ package io.splashdam.engine.task;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.RowTimestampExtractor;
+import io.splashdam.engine.operator.UnreadableRecord;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,11 @@ final class TimestampAssigner {
         String place = topic + "-" + partition;
         long partitionTimeMs = partitionTimesMs.getOrDefault(place, NONE);
         for (int row = 0; row < batch.count(); row++) {
+            if (!isReadable(batch, row)) {
+                // The record is passed to the deserialization exception handler when it is processed.
+                batch.timestampMs(row, Math.max(0, partitionTimeMs));
+                continue;
+            }
             try {
                 long timeMs =
                         chosen.timeMs(topic, partition, baseOffset + batch.origin(row), batch, row, partitionTimeMs);
@@ -56,6 +62,15 @@ final class TimestampAssigner {
             }
         }
         partitionTimesMs.put(place, partitionTimeMs);
+    }
+
+    private static boolean isReadable(RecordBatch batch, int row) {
+        try {
+            batch.deserialize(row, true);
+            return true;
+        } catch (UnreadableRecord e) {
+            return false;
+        }
     }
 
     private static IllegalArgumentException negative(String topic, long timestampMs) {

@@ -1,12 +1,12 @@
 package io.splashdam.engine.task;
 
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.RowPartitioner;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +24,8 @@ final class TopicSink implements Operator {
     private final long maxContentBytes;
 
     private final Outputs.TopicOutput topic;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final @Nullable ChangeCodec changeCodec;
@@ -46,8 +46,6 @@ final class TopicSink implements Operator {
             @Nullable RowPartitioner partitioner,
             int keyEndBytes,
             Outputs.TopicOutput topic,
-            Serde<?> keySerde,
-            Serde<?> valueSerde,
             @Nullable ChangeCodec changeCodec,
             int firstPartitionWithoutKey,
             SinkSerializer serializer) {
@@ -58,8 +56,8 @@ final class TopicSink implements Operator {
         this.keyEndBytes = keyEndBytes;
         this.topic = topic;
         this.maxContentBytes = topic.maxRecordBytes() / 2;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.keySerde = serializer.keyCodec();
+        this.valueSerde = serializer.valueCodec();
         this.partitionWithoutKey = firstPartitionWithoutKey;
     }
 
@@ -75,6 +73,7 @@ final class TopicSink implements Operator {
     }
 
     private void append(RecordBatch in, int row) {
+        serializer.begin(in, row);
         Column keys = in.keys();
         byte[] keyBytes = key.array();
         int keyAt = 0;
@@ -159,7 +158,7 @@ final class TopicSink implements Operator {
                 valueBytes,
                 valueAt,
                 valueLength,
-                in.headers(row));
+                serializer.headers(in, row));
     }
 
     private boolean isTooLarge(RecordBatch in, int row, int keyLength, int valueLength) {
@@ -167,9 +166,9 @@ final class TopicSink implements Operator {
     }
 
     /** Returns an upper bound for the size of a batch that contains only this record. */
-    private static long bytes(RecordBatch in, int row, int keyLength, int valueLength) {
+    private long bytes(RecordBatch in, int row, int keyLength, int valueLength) {
         long bytes = OVERHEAD_BYTES + Math.max(0, keyLength) + (long) Math.max(0, valueLength);
-        for (Header header : in.headers(row)) {
+        for (Header header : serializer.headers(in, row)) {
             byte[] of = header.value();
             bytes += 10 + 3L * header.key().length() + (of == null ? 0 : of.length);
         }

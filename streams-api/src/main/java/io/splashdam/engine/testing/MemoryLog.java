@@ -1,7 +1,6 @@
 package io.splashdam.engine.testing;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.header.Header;
 
 /**
  * A log of lists: topics come into being when they are asked for. Committing is atomic because nothing else runs.

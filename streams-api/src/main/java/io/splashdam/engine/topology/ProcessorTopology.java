@@ -149,12 +149,22 @@ public class ProcessorTopology {
     /**
      * Returns a description of the graph. Its text has the format of Kafka Streams, which existing viewers can read.
      */
-    public final TopologyDescription describe() {
+    public TopologyDescription describe() {
         return new KafkaStreamsDescription(subTopologies(), globals());
     }
 
     @Override
-    public final String toString() {
+    public String toString() {
         return describe().toString();
+    }
+
+    /** Returns the topic that the serdes of a store receive: the source of a global store, and otherwise the changelog. */
+    public final String storeTopic(String applicationId, String store) {
+        for (SubTopology global : globals()) {
+            if (global.stores().stream().anyMatch(each -> each.name().equals(store))) {
+                return global.sources().get(0).topics().get(0);
+            }
+        }
+        return applicationId + "-" + store + "-changelog";
     }
 }

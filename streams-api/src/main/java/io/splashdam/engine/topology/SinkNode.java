@@ -1,7 +1,7 @@
 package io.splashdam.engine.topology;
 
-import io.splashdam.state.serde.Serde;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.splashdam.engine.topology;
 
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,6 @@
 package io.splashdam.engine.topology;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Collects the nodes and stores of a topology and rejects invalid ones. Not thread-safe. */
 public final class TopologyBuilder {

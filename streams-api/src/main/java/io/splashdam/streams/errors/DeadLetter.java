@@ -1,11 +1,13 @@
 package io.splashdam.streams.errors;
 
-import io.splashdam.engine.processor.Headers;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ public final class DeadLetter {
     public static Headers headers(ErrorHandlerContext context, Exception exception) {
         StringWriter stacktrace = new StringWriter();
         exception.printStackTrace(new PrintWriter(stacktrace));
-        return Headers.of(context.headers().toList())
+        return new RecordHeaders(List.of(context.headers().toArray()))
                 .add(EXCEPTION, bytes(exception.getClass().getName()))
                 .add(MESSAGE, bytes(exception.getMessage()))
                 .add(STACKTRACE, bytes(stacktrace.toString()))

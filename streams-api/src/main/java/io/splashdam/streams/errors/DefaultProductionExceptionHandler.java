@@ -1,4 +1,4 @@
 package io.splashdam.streams.errors;
 
-/** The default: what cannot be written stops the application. */
-public final class DefaultProductionExceptionHandler implements ProductionExceptionHandler {}
+/** Stops the application if a record cannot be written. This is the default. Thread-safe. */
+public class DefaultProductionExceptionHandler implements ProductionExceptionHandler {}

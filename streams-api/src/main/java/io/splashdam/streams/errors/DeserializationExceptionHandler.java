@@ -2,48 +2,130 @@ package io.splashdam.streams.errors;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Configurable;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what becomes of a record whose key or value cannot be read.
+ * Decides what happens to a record whose key or value cannot be deserialized.
  *
- * <p>Called by several stream threads. What it throws stops the application.
+ * <p>Several stream threads may call it at the same time. An exception that it throws stops the application.
  */
-public interface DeserializationExceptionHandler {
-    /** Called once, with the application's settings by their names. */
+public interface DeserializationExceptionHandler extends Configurable {
+
+    /** Called before the first record, with the settings of the application. */
+    @Override
     default void configure(Map<String, ?> configs) {}
 
-    Response handleError(ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception);
-
-    /** What is to happen. */
-    enum Result {
-        /** The record is left out; the others go on. */
-        RESUME,
-
-        /** The application stops; nothing of the commit that was gathering is written. */
-        FAIL
+    /** Handles a record that cannot be deserialized. By default, it calls the deprecated method. */
+    default Response handleError(
+            ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
+        return Response.of(handle(context, record, exception));
     }
 
-    /** A decision, with records for dead-letter topics: those are written in the transaction that leaves the record out. */
-    record Response(Result result, List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
-        public Response {
-            deadLetterQueueRecords = List.copyOf(deadLetterQueueRecords);
+    /**
+     * Handles a record that cannot be deserialized.
+     *
+     * @deprecated Implement {@link #handleError}.
+     */
+    @Deprecated
+    default DeserializationHandlerResponse handle(
+            ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement handleError");
+    }
+
+    /** Specifies how the application continues. */
+    enum Result {
+        /** Skips the record and continues. */
+        RESUME(0, "RESUME"),
+        /** Stops the application. Nothing since the last commit is written. */
+        FAIL(1, "FAIL");
+
+        /** The name for log messages. */
+        public final String name;
+
+        /** A number that never changes. */
+        public final int id;
+
+        Result(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+    }
+
+    /**
+     * Specifies how the application continues.
+     *
+     * @deprecated Use {@link Response}.
+     */
+    @Deprecated
+    enum DeserializationHandlerResponse {
+        /** Skips the record and continues. */
+        CONTINUE(0, "CONTINUE"),
+        /** Stops the application. Nothing since the last commit is written. */
+        FAIL(1, "FAIL");
+
+        /** The name for log messages. */
+        public final String name;
+
+        /** A number that never changes. */
+        public final int id;
+
+        DeserializationHandlerResponse(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+    }
+
+    /**
+     * Holds the decision of a handler and its dead letters. They are written in the transaction that skips the
+     * record. Immutable.
+     */
+    class Response {
+        private final Result result;
+        private final List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords;
+
+        private Response(Result result, @Nullable List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
+            this.result = result;
+            this.deadLetterQueueRecords =
+                    deadLetterQueueRecords == null ? List.of() : List.copyOf(deadLetterQueueRecords);
         }
 
+        /** Stops the application. */
         public static Response fail() {
-            return new Response(Result.FAIL, List.of());
+            return new Response(Result.FAIL, null);
         }
 
-        /** With {@link Result#FAIL} nothing is written, dead letters neither. */
+        /** Stops the application. The dead letters are not written. */
         public static Response fail(List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
             return new Response(Result.FAIL, deadLetterQueueRecords);
         }
 
+        /** Skips the record. */
         public static Response resume() {
-            return new Response(Result.RESUME, List.of());
+            return new Response(Result.RESUME, null);
         }
 
+        /** Skips the record and writes dead letters. */
         public static Response resume(List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
             return new Response(Result.RESUME, deadLetterQueueRecords);
+        }
+
+        private static Response of(DeserializationHandlerResponse older) {
+            return new Response(
+                    older == DeserializationHandlerResponse.CONTINUE ? Result.RESUME : Result.valueOf(older.name()),
+                    null);
+        }
+
+        /** Returns the decision. */
+        public Result result() {
+            return result;
+        }
+
+        /** Returns the dead letters. */
+        public List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords() {
+            return deadLetterQueueRecords;
         }
     }
 }

@@ -1,34 +1,42 @@
 package io.splashdam.streams.errors;
 
-import io.splashdam.engine.processor.Headers;
+import io.splashdam.streams.processor.TaskId;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** Where a failure happened; names as in Kafka Streams (KIP-1033, KIP-1034). */
+/** Describes where an exception has occurred (KIP-1033, KIP-1034). */
 public interface ErrorHandlerContext {
-    /** Topic of the record that was read; null in a punctuation and while a commit hands on what tables held back. */
+
+    /**
+     * Returns the topic of the source record. It is null in a punctuation, and for records that a table or a join has
+     * held back.
+     */
     @Nullable
     String topic();
 
-    /** Partition of the record that was read; -1 where {@link #topic} is null. */
+    /** Returns the partition of the source record, or -1 if there is no topic. */
     int partition();
 
-    /** Offset of the record that was read; -1 where it is unknown, as behind a repartitioning in the process. */
+    /** Returns the offset of the source record, or -1 if it is unknown, as after a repartitioning in memory. */
     long offset();
 
+    /** Returns the headers of the record. */
     Headers headers();
 
-    /** Name of the operator. */
+    /** Returns the name of the operator. */
     String processorNodeId();
 
-    /** Name of the task: {@code 0_1}. */
-    String taskId();
+    /** Returns the id of the task. */
+    TaskId taskId();
 
-    /** Milliseconds since 1970; -1 where there is no record. */
+    /** Returns the timestamp in milliseconds since 1970, or -1 if there is no record. */
     long timestamp();
 
-    /** The key of the record that was read, as it was written; where {@link #topic} is null, of the one that the operator got, or null. */
+    /**
+     * Returns the bytes of the source record's key. Without a topic, they are those of the operator's input, or null.
+     */
     byte @Nullable [] sourceRawKey();
 
-    /** As {@link #sourceRawKey}, of the value. */
+    /** Returns the bytes of the value, like {@link #sourceRawKey}. */
     byte @Nullable [] sourceRawValue();
 }

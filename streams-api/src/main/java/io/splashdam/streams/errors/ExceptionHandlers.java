@@ -1,62 +1,80 @@
 package io.splashdam.streams.errors;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of records that cannot be handled.
+ * Holds the exception handlers of an application. Immutable. Kafka Streams does not have this class.
  *
  * @param deserialization {@code deserialization.exception.handler}
  * @param processing {@code processing.exception.handler}
  * @param production {@code production.exception.handler}
- * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: where the handlers of this package send what they leave out
+ * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: where the handlers of this package send the records that they skip
+ * @param settings the settings with which the handlers are configured
  */
 public record ExceptionHandlers(
         DeserializationExceptionHandler deserialization,
         ProcessingExceptionHandler processing,
         ProductionExceptionHandler production,
-        @Nullable String deadLetterTopic) {
+        @Nullable String deadLetterTopic,
+        Map<String, ?> settings) {
     private static final ExceptionHandlers FAILING = new ExceptionHandlers(
             new LogAndFailExceptionHandler(),
             new LogAndFailProcessingExceptionHandler(),
             new DefaultProductionExceptionHandler(),
             null);
 
+    /** Configures the handlers. */
     public ExceptionHandlers {
-        Map<String, ?> configs = deadLetterTopic == null ? Map.of() : Map.of(DeadLetter.TOPIC_SETTING, deadLetterTopic);
+        Map<String, Object> configs = new HashMap<>(settings);
+        configs.compute(DeadLetter.TOPIC_SETTING, (key, old) -> deadLetterTopic);
         deserialization.configure(configs);
         processing.configure(configs);
         production.configure(configs);
     }
 
-    /** The application stops at the first record that cannot be handled. */
+    /** Creates handlers that receive no other setting than the dead letter topic. */
+    public ExceptionHandlers(
+            DeserializationExceptionHandler deserialization,
+            ProcessingExceptionHandler processing,
+            ProductionExceptionHandler production,
+            @Nullable String deadLetterTopic) {
+        this(deserialization, processing, production, deadLetterTopic, Map.of());
+    }
+
+    /** Returns handlers that stop the application at the first record that cannot be handled. */
     public static ExceptionHandlers failing() {
         return FAILING;
     }
 
+    /** Returns a copy with another deserialization exception handler. */
     public ExceptionHandlers withDeserialization(DeserializationExceptionHandler chosen) {
-        return new ExceptionHandlers(chosen, processing, production, deadLetterTopic);
+        return new ExceptionHandlers(chosen, processing, production, deadLetterTopic, settings);
     }
 
+    /** Returns a copy with another processing exception handler. */
     public ExceptionHandlers withProcessing(ProcessingExceptionHandler chosen) {
-        return new ExceptionHandlers(deserialization, chosen, production, deadLetterTopic);
+        return new ExceptionHandlers(deserialization, chosen, production, deadLetterTopic, settings);
     }
 
+    /** Returns a copy with another production exception handler. */
     public ExceptionHandlers withProduction(ProductionExceptionHandler chosen) {
-        return new ExceptionHandlers(deserialization, processing, chosen, deadLetterTopic);
+        return new ExceptionHandlers(deserialization, processing, chosen, deadLetterTopic, settings);
     }
 
+    /** Returns a copy with another dead letter topic, or with none for null. */
     public ExceptionHandlers withDeadLetterTopic(@Nullable String topic) {
-        return new ExceptionHandlers(deserialization, processing, production, topic);
+        return new ExceptionHandlers(deserialization, processing, production, topic, settings);
     }
 
-    /** True when what cannot be read always stops the application: then it need not be known before somebody needs it. */
+    /** Returns true if every unreadable record stops the application, so that records can be deserialized lazily. */
     public boolean failsReading() {
-        return deserialization instanceof LogAndFailExceptionHandler;
+        return deserialization.getClass() == LogAndFailExceptionHandler.class;
     }
 
-    /** True when what throws always stops the application: then operators get whole batches. */
+    /** Returns true if every exception stops the application, so that operators can process whole batches. */
     public boolean failsProcessing() {
-        return processing instanceof LogAndFailProcessingExceptionHandler;
+        return processing.getClass() == LogAndFailProcessingExceptionHandler.class;
     }
 }

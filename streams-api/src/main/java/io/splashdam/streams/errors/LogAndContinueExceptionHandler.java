@@ -1,11 +1,15 @@
 package io.splashdam.streams.errors;
 
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Leaves out what cannot be read: counted, logged, and sent to the dead-letter topic if there is one. */
-public final class LogAndContinueExceptionHandler implements DeserializationExceptionHandler {
+/**
+ * Skips records that cannot be deserialized. They are counted, logged, and sent to the dead letter topic if there is
+ * one. Thread-safe.
+ */
+public class LogAndContinueExceptionHandler implements DeserializationExceptionHandler {
     private final FailureLog log = new FailureLog(LoggerFactory.getLogger(LogAndContinueExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 

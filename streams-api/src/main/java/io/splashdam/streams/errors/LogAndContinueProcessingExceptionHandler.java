@@ -5,8 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Leaves out what an operator threw at: counted, logged, and sent to the dead-letter topic if there is one. */
-public final class LogAndContinueProcessingExceptionHandler implements ProcessingExceptionHandler {
+/**
+ * Skips records at which an operator has thrown an exception. They are counted, logged, and sent to the dead letter
+ * topic if there is one. Thread-safe.
+ */
+public class LogAndContinueProcessingExceptionHandler implements ProcessingExceptionHandler {
     private final FailureLog log =
             new FailureLog(LoggerFactory.getLogger(LogAndContinueProcessingExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;

@@ -1,11 +1,15 @@
 package io.splashdam.streams.errors;
 
 import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Leaves out what cannot be written: counted, logged, and the record that led to it sent to the dead-letter topic if there is one. */
-public final class LogAndContinueProductionExceptionHandler implements ProductionExceptionHandler {
+/**
+ * Skips records that cannot be written. Kafka Streams does not have this class. They are counted, logged, and sent to
+ * the dead letter topic if there is one. Thread-safe.
+ */
+public class LogAndContinueProductionExceptionHandler implements ProductionExceptionHandler {
     private final FailureLog log =
             new FailureLog(LoggerFactory.getLogger(LogAndContinueProductionExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
@@ -23,9 +27,10 @@ public final class LogAndContinueProductionExceptionHandler implements Productio
     }
 
     @Override
+    @SuppressWarnings("rawtypes")
     public Response handleSerializationError(
             ErrorHandlerContext context,
-            ProducerRecord<?, ?> record,
+            ProducerRecord record,
             Exception exception,
             SerializationExceptionOrigin origin) {
         log.skipped("has a " + origin + " that cannot be written", context, exception);

@@ -1,7 +1,11 @@
 package io.splashdam.streams.errors;
 
-/** The default: what cannot be read stops the application, as soon as somebody needs it. */
-public final class LogAndFailExceptionHandler implements DeserializationExceptionHandler {
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/**
+ * Stops the application if a record that an operator needs cannot be deserialized. This is the default. Thread-safe.
+ */
+public class LogAndFailExceptionHandler implements DeserializationExceptionHandler {
     @Override
     public Response handleError(
             ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {

@@ -3,50 +3,127 @@ package io.splashdam.streams.errors;
 import io.splashdam.streams.processor.api.Record;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what becomes of a record at which an operator, or the user's function in it, threw (KIP-1033).
+ * Decides what happens to a record at which an operator has thrown an exception (KIP-1033).
  *
- * <p>Called by several stream threads. What it throws stops the application.
+ * <p>Several stream threads may call it at the same time. An exception that it throws stops the application.
  */
-public interface ProcessingExceptionHandler {
-    /** Called once, with the application's settings by their names. */
+public interface ProcessingExceptionHandler extends Configurable {
+
+    /** Called before the first record, with the settings of the application. */
+    @Override
     default void configure(Map<String, ?> configs) {}
 
-    /** @param record what the operator was given; null in a punctuation */
-    Response handleError(ErrorHandlerContext context, @Nullable Record<?, ?> record, Exception exception);
-
-    /** What is to happen. */
-    enum Result {
-        /** The record is left out; the others go on. */
-        RESUME,
-
-        /** The application stops; nothing of the commit that was gathering is written. */
-        FAIL
+    /** Handles an exception. The record is null in a punctuation. By default, it calls the deprecated method. */
+    default Response handleError(ErrorHandlerContext context, @Nullable Record<?, ?> record, Exception exception) {
+        return Response.of(handle(context, record, exception));
     }
 
-    /** A decision, with records for dead-letter topics: those are written in the transaction that leaves the record out. */
-    record Response(Result result, List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
-        public Response {
-            deadLetterQueueRecords = List.copyOf(deadLetterQueueRecords);
+    /**
+     * Handles an exception. The record is null in a punctuation.
+     *
+     * @deprecated Implement {@link #handleError}.
+     */
+    @Deprecated
+    default ProcessingHandlerResponse handle(
+            ErrorHandlerContext context, @Nullable Record<?, ?> record, Exception exception) {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement handleError");
+    }
+
+    /** Specifies how the application continues. */
+    enum Result {
+        /** Skips the record and continues. */
+        RESUME(0, "RESUME"),
+        /** Stops the application. Nothing since the last commit is written. */
+        FAIL(1, "FAIL");
+
+        /** The name for log messages. */
+        public final String name;
+
+        /** A number that never changes. */
+        public final int id;
+
+        Result(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+    }
+
+    /**
+     * Specifies how the application continues.
+     *
+     * @deprecated Use {@link Response}.
+     */
+    @Deprecated
+    enum ProcessingHandlerResponse {
+        /** Skips the record and continues. */
+        CONTINUE(0, "CONTINUE"),
+        /** Stops the application. Nothing since the last commit is written. */
+        FAIL(1, "FAIL");
+
+        /** The name for log messages. */
+        public final String name;
+
+        /** A number that never changes. */
+        public final int id;
+
+        ProcessingHandlerResponse(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+    }
+
+    /**
+     * Holds the decision of a handler and its dead letters. They are written in the transaction that skips the
+     * record. Immutable.
+     */
+    class Response {
+        private final Result result;
+        private final List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords;
+
+        private Response(Result result, @Nullable List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
+            this.result = result;
+            this.deadLetterQueueRecords =
+                    deadLetterQueueRecords == null ? List.of() : List.copyOf(deadLetterQueueRecords);
         }
 
+        /** Stops the application. */
         public static Response fail() {
-            return new Response(Result.FAIL, List.of());
+            return new Response(Result.FAIL, null);
         }
 
-        /** With {@link Result#FAIL} nothing is written, dead letters neither. */
+        /** Stops the application. The dead letters are not written. */
         public static Response fail(List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
             return new Response(Result.FAIL, deadLetterQueueRecords);
         }
 
+        /** Skips the record. */
         public static Response resume() {
-            return new Response(Result.RESUME, List.of());
+            return new Response(Result.RESUME, null);
         }
 
+        /** Skips the record and writes dead letters. */
         public static Response resume(List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
             return new Response(Result.RESUME, deadLetterQueueRecords);
+        }
+
+        private static Response of(ProcessingHandlerResponse older) {
+            return new Response(
+                    older == ProcessingHandlerResponse.CONTINUE ? Result.RESUME : Result.valueOf(older.name()), null);
+        }
+
+        /** Returns the decision. */
+        public Result result() {
+            return result;
+        }
+
+        /** Returns the dead letters. */
+        public List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords() {
+            return deadLetterQueueRecords;
         }
     }
 }

@@ -1,23 +1,30 @@
 package io.splashdam.streams.errors;
 
-/**
- * Decides what becomes of an application when a stream thread fails: {@code app.setUncaughtExceptionHandler(failure -> REPLACE_THREAD)}.
- *
- * <p>Called on the thread that has failed.
- */
+/** Decides what happens when a stream thread fails. It is called on that thread. */
 @FunctionalInterface
 public interface StreamsUncaughtExceptionHandler {
-    /** What is to happen. */
-    enum StreamThreadExceptionResponse {
-        /** The work since the last commit is done again by a new thread: for failures that may pass. */
-        REPLACE_THREAD,
 
-        /** This instance stops, in {@code ERROR}. */
-        SHUTDOWN_CLIENT,
-
-        /** As {@link #SHUTDOWN_CLIENT}: other instances go on and have to be stopped by themselves. */
-        SHUTDOWN_APPLICATION
-    }
-
+    /** Handles the exception that has ended a thread. */
     StreamThreadExceptionResponse handle(Throwable exception);
+
+    /** Specifies how the application continues. */
+    enum StreamThreadExceptionResponse {
+        /** Starts a new thread, which continues from the last commit. */
+        REPLACE_THREAD(0, "REPLACE_THREAD"),
+        /** Stops this instance in the state {@code ERROR}. */
+        SHUTDOWN_CLIENT(1, "SHUTDOWN_KAFKA_STREAMS_CLIENT"),
+        /** Stops this instance. Unlike in Kafka Streams, the other instances continue. */
+        SHUTDOWN_APPLICATION(2, "SHUTDOWN_KAFKA_STREAMS_APPLICATION");
+
+        /** The name for log messages. */
+        public final String name;
+
+        /** A number that never changes. */
+        public final int id;
+
+        StreamThreadExceptionResponse(int id, String name) {
+            this.id = id;
+            this.name = name;
+        }
+    }
 }

@@ -1,13 +1,9 @@
 /**
- * What becomes of a record that cannot be read, worked on or written: the application's choice, under Kafka Streams' names.
+ * The exceptions of the API, and the handlers for records that cannot be read, processed or written. A handler stops
+ * the application or skips the record; its dead letters are written in the same transaction as all other outputs
+ * (KIP-1034).
  *
- * <pre>
- *   reading    DeserializationExceptionHandler ─┐  fail: the application stops, nothing of that commit is written
- *   operators  ProcessingExceptionHandler ──────┼─ resume: the record is left out, counted and logged
- *   writing    ProductionExceptionHandler ──────┘      └─ with dead letters: in the same transaction as everything else (KIP-1034)
- * </pre>
- *
- * Handlers are called by stream threads, several at a time.
+ * <p>Several stream threads may call a handler at the same time.
  */
 @NullMarked
 package io.splashdam.streams.errors;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.engine.processor.Headers;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.header.Headers;
 
 /**
  * Describes the record for which a call is made.

@@ -1,85 +1,191 @@
 package io.splashdam.streams.kstream;
 
 import io.splashdam.engine.topology.OffsetReset;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.AutoOffsetReset;
+import io.splashdam.streams.Topology;
 import io.splashdam.streams.processor.TimestampExtractor;
+import java.util.Objects;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a topic is read.
+ * Specifies how a topic is read: {@code builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String()))}.
  *
- * <pre>{@code
- * builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String()));
- * }</pre>
+ * <p>Immutable. A null serde means the serde of the upstream operator, or else the application's default.
  */
-public record Consumed<K, V>(
-        @Nullable Serde<K> keySerde,
-        @Nullable Serde<V> valueSerde,
-        @Nullable OffsetReset resetPolicy,
-        @Nullable TimestampExtractor timestampExtractor,
-        @Nullable Watermarks watermarks,
-        @Nullable Named named) {
-    /** With the application's defaults. */
-    public static <K, V> Consumed<K, V> asUsual(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+public class Consumed<K, V> {
+    protected @Nullable Serde<K> keySerde;
+    protected @Nullable Serde<V> valueSerde;
+    protected @Nullable TimestampExtractor timestampExtractor;
+    protected @Nullable AutoOffsetReset resetPolicy;
+    protected @Nullable String processorName;
+    private @Nullable Watermarks watermarks;
+
+    private Consumed(
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            @Nullable TimestampExtractor timestampExtractor,
+            @Nullable AutoOffsetReset resetPolicy,
+            @Nullable String processorName,
+            @Nullable Watermarks watermarks) {
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.timestampExtractor = timestampExtractor;
+        this.resetPolicy = resetPolicy;
+        this.processorName = processorName;
+        this.watermarks = watermarks;
+    }
+
+    /** Creates a copy. */
+    protected Consumed(Consumed<K, V> other) {
+        this(
+                other.keySerde,
+                other.valueSerde,
+                other.timestampExtractor,
+                other.resetPolicy,
+                other.processorName,
+                other.watermarks);
+    }
+
+    /** Specifies the serdes. */
+    public static <K, V> Consumed<K, V> with(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
         return new Consumed<>(keySerde, valueSerde, null, null, null, null);
     }
 
-    public static <K, V> Consumed<K, V> with(Serde<K> keySerde, Serde<V> valueSerde) {
-        return new Consumed<>(keySerde, valueSerde, null, null, null, null);
-    }
-
-    public static <K, V> Consumed<K, V> as(String name) {
-        return new Consumed<>(null, null, null, null, null, new Named(name));
-    }
-
-    public Consumed<K, V> withKeySerde(Serde<K> serde) {
-        return new Consumed<>(serde, valueSerde, resetPolicy, timestampExtractor, watermarks, named);
-    }
-
-    public Consumed<K, V> withValueSerde(Serde<V> serde) {
-        return new Consumed<>(keySerde, serde, resetPolicy, timestampExtractor, watermarks, named);
-    }
-
-    /** Where to begin when no offset has been committed. */
-    public Consumed<K, V> withOffsetResetPolicy(AutoOffsetReset policy) {
-        return new Consumed<>(keySerde, valueSerde, policy.reset(), timestampExtractor, watermarks, named);
-    }
-
-    public static <K, V> Consumed<K, V> with(TimestampExtractor extractor) {
-        return new Consumed<>(null, null, null, extractor, null, null);
-    }
-
-    public static <K, V> Consumed<K, V> with(AutoOffsetReset policy) {
-        return new Consumed<>(null, null, policy.reset(), null, null, null);
-    }
-
+    /** Specifies the serdes, the timestamp extractor and the offset reset policy. */
     public static <K, V> Consumed<K, V> with(
             @Nullable Serde<K> keySerde,
             @Nullable Serde<V> valueSerde,
             @Nullable TimestampExtractor extractor,
             @Nullable AutoOffsetReset policy) {
-        return new Consumed<>(keySerde, valueSerde, policy == null ? null : policy.reset(), extractor, null, null);
-    }
-
-    /** Which time the records have; without it their own, which must not be negative. */
-    public Consumed<K, V> withTimestampExtractor(TimestampExtractor extractor) {
-        return new Consumed<>(keySerde, valueSerde, resetPolicy, extractor, watermarks, named);
+        return new Consumed<>(keySerde, valueSerde, extractor, policy, null, null);
     }
 
     /**
-     * Behind this source time goes by watermarks, the least of its partitions, and not by the largest timestamp: windows close and records
-     * are late by them. Every table of a task with watermarks hands on each update.
+     * Specifies the serdes, the timestamp extractor and the offset reset policy.
+     *
+     * @deprecated Use {@link AutoOffsetReset}.
+     */
+    @Deprecated
+    public static <K, V> Consumed<K, V> with(
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            @Nullable TimestampExtractor extractor,
+            Topology.@Nullable AutoOffsetReset policy) {
+        return new Consumed<>(keySerde, valueSerde, extractor, AutoOffsetReset.of(policy), null, null);
+    }
+
+    /** Specifies the timestamp extractor. */
+    public static <K, V> Consumed<K, V> with(@Nullable TimestampExtractor extractor) {
+        return new Consumed<>(null, null, extractor, null, null, null);
+    }
+
+    /** Specifies where to start if no offset has been committed. */
+    public static <K, V> Consumed<K, V> with(@Nullable AutoOffsetReset policy) {
+        return new Consumed<>(null, null, null, policy, null, null);
+    }
+
+    /**
+     * Specifies where to start if no offset has been committed.
+     *
+     * @deprecated Use {@link AutoOffsetReset}.
+     */
+    @Deprecated
+    public static <K, V> Consumed<K, V> with(Topology.@Nullable AutoOffsetReset policy) {
+        return new Consumed<>(null, null, null, AutoOffsetReset.of(policy), null, null);
+    }
+
+    /** Specifies the name of the source. */
+    public static <K, V> Consumed<K, V> as(@Nullable String name) {
+        return new Consumed<>(null, null, null, null, name, null);
+    }
+
+    /** Sets the name of the source. */
+    public Consumed<K, V> withName(@Nullable String name) {
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, name, watermarks);
+    }
+
+    /** Sets the serde of the keys. */
+    public Consumed<K, V> withKeySerde(@Nullable Serde<K> keySerde) {
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks);
+    }
+
+    /** Sets the serde of the values. */
+    public Consumed<K, V> withValueSerde(@Nullable Serde<V> valueSerde) {
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks);
+    }
+
+    /** Sets the timestamp extractor. Without one, records keep their own timestamps, which must not be negative. */
+    public Consumed<K, V> withTimestampExtractor(@Nullable TimestampExtractor extractor) {
+        return new Consumed<>(keySerde, valueSerde, extractor, resetPolicy, processorName, watermarks);
+    }
+
+    /** Sets where to start if no offset has been committed. */
+    public Consumed<K, V> withOffsetResetPolicy(@Nullable AutoOffsetReset policy) {
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, policy, processorName, watermarks);
+    }
+
+    /**
+     * Sets where to start if no offset has been committed.
+     *
+     * @deprecated Use {@link AutoOffsetReset}.
+     */
+    @Deprecated
+    public Consumed<K, V> withOffsetResetPolicy(Topology.@Nullable AutoOffsetReset policy) {
+        return new Consumed<>(
+                keySerde, valueSerde, timestampExtractor, AutoOffsetReset.of(policy), processorName, watermarks);
+    }
+
+    /**
+     * Lets event time advance with watermarks instead of the largest timestamp. Every table of a task with watermarks
+     * forwards each update. Kafka Streams does not have this method.
      */
     public Consumed<K, V> withWatermarks(Watermarks chosen) {
-        return new Consumed<>(keySerde, valueSerde, resetPolicy, timestampExtractor, chosen, named);
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, chosen);
     }
 
-    public Consumed<K, V> withSerdes(@Nullable Serde<K> keys, @Nullable Serde<V> values) {
-        return new Consumed<>(keys, values, resetPolicy, timestampExtractor, watermarks, named);
+    /** Returns the serde of the keys, or null. */
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
     }
 
-    public Consumed<K, V> withName(String name) {
-        return new Consumed<>(keySerde, valueSerde, resetPolicy, timestampExtractor, watermarks, new Named(name));
+    /** Returns the serde of the values, or null. */
+    public @Nullable Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    /** Returns the timestamp extractor, or null for the default. */
+    public @Nullable TimestampExtractor timestampExtractor() {
+        return timestampExtractor;
+    }
+
+    /** Returns the name, or null if it is generated. */
+    public @Nullable Named named() {
+        return processorName == null ? null : Named.as(processorName);
+    }
+
+    /** Returns the watermarks, or null if the source uses stream time. */
+    public @Nullable Watermarks watermarks() {
+        return watermarks;
+    }
+
+    /** Returns the offset reset policy, or null for the default. */
+    public @Nullable OffsetReset resetPolicy() {
+        return resetPolicy == null ? null : resetPolicy.reset();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Consumed<?, ?> that
+                && Objects.equals(keySerde, that.keySerde)
+                && Objects.equals(valueSerde, that.valueSerde)
+                && Objects.equals(timestampExtractor, that.timestampExtractor)
+                && Objects.equals(resetPolicy, that.resetPolicy)
+                && Objects.equals(watermarks, that.watermarks);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(keySerde, valueSerde, timestampExtractor, resetPolicy, watermarks);
     }
 }

@@ -1,20 +1,33 @@
 package io.splashdam.streams.kstream;
 
-/** Determines when a windowed aggregation forwards the result of a window (KIP-825). */
-public enum EmitStrategy {
-    /** Forwards an update each time the result changes. */
-    ON_WINDOW_UPDATE,
+import io.splashdam.engine.time.Emit;
 
-    /** Forwards the final result once, when the window has closed. */
-    ON_WINDOW_CLOSE;
+/** Determines when a windowed aggregation forwards the result of a window (KIP-825). Immutable. */
+public interface EmitStrategy {
 
-    /** Returns {@link #ON_WINDOW_UPDATE}. */
-    public static EmitStrategy onWindowUpdate() {
-        return ON_WINDOW_UPDATE;
+    /** The strategies that exist. */
+    enum StrategyType {
+        /** Forwards an update each time the result changes. */
+        ON_WINDOW_UPDATE,
+        /** Forwards the final result once, when the window has closed. */
+        ON_WINDOW_CLOSE;
+
+        /** Returns the strategy of a type. */
+        public static EmitStrategy forType(StrategyType type) {
+            return type == ON_WINDOW_CLOSE ? onWindowClose() : onWindowUpdate();
+        }
     }
 
-    /** Returns {@link #ON_WINDOW_CLOSE}. */
-    public static EmitStrategy onWindowClose() {
-        return ON_WINDOW_CLOSE;
+    /** Returns the type of this strategy. */
+    StrategyType type();
+
+    /** Forwards an update each time the result changes. This is the default. */
+    static EmitStrategy onWindowUpdate() {
+        return Emit.ON_WINDOW_UPDATE;
+    }
+
+    /** Forwards the final result once, when the window has closed. */
+    static EmitStrategy onWindowClose() {
+        return Emit.ON_WINDOW_CLOSE;
     }
 }

@@ -1,7 +1,9 @@
 package io.splashdam.streams.kstream;
 
-/** Does something for each record. */
+/** Performs an action for each record. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface ForeachAction<K, V> {
+
+    /** Performs the action. */
     void apply(K key, V value);
 }

@@ -1,48 +1,83 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.state.serde.Serde;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a stream is grouped; the name is that of the repartitioning, if there is one.
+ * Specifies how records are repartitioned when they are grouped: {@code words.groupBy((key, word) -> word,
+ * Grouped.with(Serdes.String(), Serdes.String()))}.
  *
- * <pre>{@code
- * words.groupBy((key, word) -> word, Grouped.with(Serdes.String(), Serdes.String()));
- * }</pre>
+ * <p>Immutable. A null serde means the serde of the upstream operator, or else the application's default.
  */
-public record Grouped<K, V>(
-        @Nullable Named named,
-        @Nullable Serde<K> keySerde,
-        @Nullable Serde<V> valueSerde) {
-    public static <K, V> Grouped<K, V> with(Serde<K> keySerde, Serde<V> valueSerde) {
-        return new Grouped<>(null, keySerde, valueSerde);
+public class Grouped<K, V> {
+    protected final @Nullable Serde<K> keySerde;
+    protected final @Nullable Serde<V> valueSerde;
+    protected final @Nullable String name;
+
+    private Grouped(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, @Nullable String name) {
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.name = name;
     }
 
-    public static <K, V> Grouped<K, V> with(String name, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new Grouped<>(new Named(name), keySerde, valueSerde);
+    /** Creates a copy. */
+    protected Grouped(Grouped<K, V> other) {
+        this(other.keySerde, other.valueSerde, other.name);
     }
 
-    public static <K, V> Grouped<K, V> as(String name) {
-        return new Grouped<>(new Named(name), null, null);
+    /** Specifies the serdes. */
+    public static <K, V> Grouped<K, V> with(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new Grouped<>(keySerde, valueSerde, null);
     }
 
-    public static <K, V> Grouped<K, V> keySerde(Serde<K> keySerde) {
-        return new Grouped<>(null, keySerde, null);
+    /** Specifies the name of the repartition topic and the serdes. */
+    public static <K, V> Grouped<K, V> with(
+            @Nullable String name, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new Grouped<>(keySerde, valueSerde, name);
     }
 
-    public static <K, V> Grouped<K, V> valueSerde(Serde<V> valueSerde) {
-        return new Grouped<>(null, null, valueSerde);
+    /** Specifies the serde of the keys. */
+    public static <K, V> Grouped<K, V> keySerde(@Nullable Serde<K> keySerde) {
+        return new Grouped<>(keySerde, null, null);
     }
 
-    public Grouped<K, V> withKeySerde(Serde<K> serde) {
-        return new Grouped<>(named, serde, valueSerde);
+    /** Specifies the serde of the values. */
+    public static <K, V> Grouped<K, V> valueSerde(@Nullable Serde<V> valueSerde) {
+        return new Grouped<>(null, valueSerde, null);
     }
 
-    public Grouped<K, V> withValueSerde(Serde<V> serde) {
-        return new Grouped<>(named, keySerde, serde);
+    /** Specifies the name of the repartition topic. */
+    public static <K, V> Grouped<K, V> as(@Nullable String name) {
+        return new Grouped<>(null, null, name);
     }
 
-    public Grouped<K, V> withName(String name) {
-        return new Grouped<>(new Named(name), keySerde, valueSerde);
+    /** Sets the name of the repartition topic. */
+    public Grouped<K, V> withName(@Nullable String name) {
+        return new Grouped<>(keySerde, valueSerde, name);
+    }
+
+    /** Sets the serde of the keys. */
+    public Grouped<K, V> withKeySerde(@Nullable Serde<K> keySerde) {
+        return new Grouped<>(keySerde, valueSerde, name);
+    }
+
+    /** Sets the serde of the values. */
+    public Grouped<K, V> withValueSerde(@Nullable Serde<V> valueSerde) {
+        return new Grouped<>(keySerde, valueSerde, name);
+    }
+
+    /** Returns the serde of the keys, or null. */
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** Returns the serde of the values, or null. */
+    public @Nullable Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    /** Returns the name, or null if it is generated. */
+    public @Nullable Named named() {
+        return name == null ? null : Named.as(name);
     }
 }

@@ -1,7 +1,9 @@
 package io.splashdam.streams.kstream;
 
-/** Makes the aggregate that a key begins with. */
+/** Creates the first aggregate of a key. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface Initializer<A> {
+
+    /** Returns a new aggregate. */
     A apply();
 }

@@ -13,10 +13,19 @@ import org.jspecify.annotations.Nullable;
  * JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMinutes(5), Duration.ofSeconds(10)).before(Duration.ZERO)
  * }</pre>
  */
-public final class JoinWindows extends Windows<Window> {
-    private final long beforeMs;
-    private final long afterMs;
+public class JoinWindows extends Windows<Window> {
+    /** How much earlier a record of the other stream may be, in milliseconds. */
+    public final long beforeMs;
+
+    /** How much later a record of the other stream may be, in milliseconds. */
+    public final long afterMs;
+
     private final long graceMs;
+
+    /** Creates a copy. */
+    protected JoinWindows(JoinWindows other) {
+        this(other.beforeMs, other.afterMs, other.graceMs);
+    }
 
     private JoinWindows(long beforeMs, long afterMs, long graceMs) {
         this.beforeMs = beforeMs;

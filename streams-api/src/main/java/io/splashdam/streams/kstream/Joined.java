@@ -1,89 +1,134 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.state.serde.Serde;
 import java.time.Duration;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a stream is joined with a table: the serdes of a repartitioning, and a name.
+ * Specifies how a stream is joined with a table: {@code Joined.with(Serdes.String(), orders, null)}.
  *
- * <pre>{@code
- * orders.join(customers, (order, customer) -> order + customer, Joined.with(Serdes.String(), Serdes.String(), null));
- * }</pre>
+ * <p>Immutable. A null serde means the serde of the upstream operator, or else the application's default.
  */
-public record Joined<K, V1, V2>(
-        @Nullable Serde<K> keySerde,
-        @Nullable Serde<V1> valueSerde,
-        @Nullable Serde<V2> otherValueSerde,
-        @Nullable Named named,
-        @Nullable Duration gracePeriod) {
-    public Joined(
+public class Joined<K, V1, V2> {
+    protected final @Nullable Serde<K> keySerde;
+    protected final @Nullable Serde<V1> leftValueSerde;
+    protected final @Nullable Serde<V2> rightValueSerde;
+    protected final @Nullable String name;
+    protected final @Nullable Duration gracePeriod;
+
+    private Joined(
             @Nullable Serde<K> keySerde,
-            @Nullable Serde<V1> valueSerde,
-            @Nullable Serde<V2> otherValueSerde,
-            @Nullable Named named) {
-        this(keySerde, valueSerde, otherValueSerde, named, null);
+            @Nullable Serde<V1> leftValueSerde,
+            @Nullable Serde<V2> rightValueSerde,
+            @Nullable String name,
+            @Nullable Duration gracePeriod) {
+        this.keySerde = keySerde;
+        this.leftValueSerde = leftValueSerde;
+        this.rightValueSerde = rightValueSerde;
+        this.name = name;
+        this.gracePeriod = gracePeriod;
     }
 
+    /** Creates a copy. */
+    protected Joined(Joined<K, V1, V2> other) {
+        this(other.keySerde, other.leftValueSerde, other.rightValueSerde, other.name, other.gracePeriod);
+    }
+
+    /** Specifies the serdes. */
     public static <K, V1, V2> Joined<K, V1, V2> with(
             @Nullable Serde<K> keySerde, @Nullable Serde<V1> valueSerde, @Nullable Serde<V2> otherValueSerde) {
-        return new Joined<>(keySerde, valueSerde, otherValueSerde, null);
+        return new Joined<>(keySerde, valueSerde, otherValueSerde, null, null);
     }
 
+    /** Specifies the serdes and the name. */
     public static <K, V1, V2> Joined<K, V1, V2> with(
             @Nullable Serde<K> keySerde,
             @Nullable Serde<V1> valueSerde,
             @Nullable Serde<V2> otherValueSerde,
-            String name) {
-        return new Joined<>(keySerde, valueSerde, otherValueSerde, new Named(name));
+            @Nullable String name) {
+        return new Joined<>(keySerde, valueSerde, otherValueSerde, name, null);
     }
 
+    /** Specifies the serdes, the name and the grace period. */
     public static <K, V1, V2> Joined<K, V1, V2> with(
             @Nullable Serde<K> keySerde,
             @Nullable Serde<V1> valueSerde,
             @Nullable Serde<V2> otherValueSerde,
-            String name,
-            Duration gracePeriod) {
-        return new Joined<>(keySerde, valueSerde, otherValueSerde, new Named(name), gracePeriod);
+            @Nullable String name,
+            @Nullable Duration gracePeriod) {
+        return new Joined<>(keySerde, valueSerde, otherValueSerde, name, gracePeriod);
     }
 
-    public static <K, V1, V2> Joined<K, V1, V2> as(String name) {
-        return new Joined<>(null, null, null, new Named(name));
+    /** Specifies the serde of the table's values. */
+    public static <K, V1, V2> Joined<K, V1, V2> otherValueSerde(@Nullable Serde<V2> serde) {
+        return new Joined<>(null, null, serde, null, null);
     }
 
-    public static <K, V1, V2> Joined<K, V1, V2> keySerde(Serde<K> serde) {
-        return new Joined<>(serde, null, null, null);
+    /** Specifies the serde of the keys. */
+    public static <K, V1, V2> Joined<K, V1, V2> keySerde(@Nullable Serde<K> keySerde) {
+        return new Joined<>(keySerde, null, null, null, null);
     }
 
-    public static <K, V1, V2> Joined<K, V1, V2> valueSerde(Serde<V1> serde) {
-        return new Joined<>(null, serde, null, null);
+    /** Specifies the serde of the values. */
+    public static <K, V1, V2> Joined<K, V1, V2> valueSerde(@Nullable Serde<V1> valueSerde) {
+        return new Joined<>(null, valueSerde, null, null, null);
     }
 
-    public static <K, V1, V2> Joined<K, V1, V2> otherValueSerde(Serde<V2> serde) {
-        return new Joined<>(null, null, serde, null);
+    /** Specifies the name of the join. */
+    public static <K, V1, V2> Joined<K, V1, V2> as(@Nullable String name) {
+        return new Joined<>(null, null, null, name, null);
     }
 
-    public Joined<K, V1, V2> withKeySerde(Serde<K> serde) {
-        return new Joined<>(serde, valueSerde, otherValueSerde, named, gracePeriod);
+    /** Sets the name of the join. */
+    public Joined<K, V1, V2> withName(@Nullable String name) {
+        return new Joined<>(keySerde, leftValueSerde, rightValueSerde, name, gracePeriod);
     }
 
-    public Joined<K, V1, V2> withValueSerde(Serde<V1> serde) {
-        return new Joined<>(keySerde, serde, otherValueSerde, named, gracePeriod);
+    /** Sets the serde of the keys. */
+    public Joined<K, V1, V2> withKeySerde(@Nullable Serde<K> keySerde) {
+        return new Joined<>(keySerde, leftValueSerde, rightValueSerde, name, gracePeriod);
     }
 
-    public Joined<K, V1, V2> withOtherValueSerde(Serde<V2> serde) {
-        return new Joined<>(keySerde, valueSerde, serde, named, gracePeriod);
+    /** Sets the serde of the values. */
+    public Joined<K, V1, V2> withValueSerde(@Nullable Serde<V1> valueSerde) {
+        return new Joined<>(keySerde, valueSerde, rightValueSerde, name, gracePeriod);
     }
 
-    public Joined<K, V1, V2> withName(String name) {
-        return new Joined<>(keySerde, valueSerde, otherValueSerde, new Named(name), gracePeriod);
+    /** Sets the serde of the table's values. */
+    public Joined<K, V1, V2> withOtherValueSerde(@Nullable Serde<V2> serde) {
+        return new Joined<>(keySerde, leftValueSerde, serde, name, gracePeriod);
     }
 
     /**
-     * Holds each record back until stream time is that far past its own, for a table of versions that may come late (KIP-923). The table's
-     * history retention must be as long.
+     * Holds each record back until stream time has passed its timestamp by the grace period (KIP-923). The table must
+     * be versioned, with a history retention of at least this length.
      */
-    public Joined<K, V1, V2> withGracePeriod(Duration gracePeriod) {
-        return new Joined<>(keySerde, valueSerde, otherValueSerde, named, gracePeriod);
+    public Joined<K, V1, V2> withGracePeriod(@Nullable Duration gracePeriod) {
+        return new Joined<>(keySerde, leftValueSerde, rightValueSerde, name, gracePeriod);
+    }
+
+    /** Returns the serde of the keys, or null. */
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** Returns the serde of the stream's values, or null. */
+    public @Nullable Serde<V1> valueSerde() {
+        return leftValueSerde;
+    }
+
+    /** Returns the serde of the table's values, or null. */
+    public @Nullable Serde<V2> otherValueSerde() {
+        return rightValueSerde;
+    }
+
+    /** Returns the name, or null if it is generated. */
+    public @Nullable Named named() {
+        return name == null ? null : Named.as(name);
+    }
+
+    /** Returns the grace period, or null if records are joined at once. */
+    public @Nullable Duration gracePeriod() {
+        return gracePeriod;
     }
 }

@@ -1,166 +1,250 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.engine.stores.BuiltInSuppliers;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.DslStoreSuppliers;
 import io.splashdam.streams.state.KeyValueBytesStoreSupplier;
+import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionBytesStoreSupplier;
-import io.splashdam.streams.state.VersionedBytesStoreSupplier;
+import io.splashdam.streams.state.SessionStore;
+import io.splashdam.streams.state.StoreSupplier;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
+import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a table is kept: the name under which it can be asked, its serdes, its changelog.
+ * Specifies the store of a table: {@code words.groupByKey().count(Materialized.as("counts"))}.
  *
- * <pre>{@code
- * words.groupByKey().count(Materialized.as("counts"));
- * }</pre>
+ * <p>Not thread-safe. The methods that begin with {@code with} change this object and return it. A null serde means
+ * the serde of the upstream operator, or else the application's default.
  *
- * @param <S> the kind of store; kept for Kafka Streams' shape
- * @param changelogConfig what the changelog is to have, by Kafka's names of topic settings
- * @param shape of a store of keys; stores of windows and sessions have their own
+ * @param <S> the type of the store; it is only checked by the compiler
  */
-public record Materialized<K, V, S>(
-        @Nullable Named named,
-        @Nullable Serde<K> keySerde,
-        @Nullable Serde<V> valueSerde,
-        boolean isLogged,
-        boolean isCached,
-        @Nullable Duration retention,
-        StoreShape shape,
-        Map<String, String> changelogConfig) {
-    public static <K, V, S> Materialized<K, V, S> as(String storeName) {
-        return new Materialized<>(new Named(storeName), null, null, true, true, null, StoreShape.KEY_VALUE, Map.of());
+public class Materialized<K, V, S extends StateStore> {
+    protected @Nullable StoreSupplier<S> storeSupplier;
+    protected @Nullable String storeName;
+    protected @Nullable Serde<V> valueSerde;
+    protected @Nullable Serde<K> keySerde;
+    protected boolean loggingEnabled = true;
+    protected boolean cachingEnabled = true;
+    protected Map<String, String> topicConfig = Map.of();
+    protected @Nullable Duration retention;
+    private StoreShape shape = StoreShape.KEY_VALUE;
+
+    /** The built-in types of stores. */
+    public enum StoreType implements DslStoreSuppliers {
+        /** Stores on disk. */
+        ROCKS_DB,
+        /** Stores on the heap. */
+        IN_MEMORY
     }
 
-    /** In the store that is named there: {@code Materialized.as(Stores.persistentKeyValueStore("counts"))}. */
-    public static <K, V, S> Materialized<K, V, S> as(KeyValueBytesStoreSupplier supplier) {
-        return as(supplier.name());
+    private Materialized() {}
+
+    /** Creates a copy. */
+    protected Materialized(Materialized<K, V, S> other) {
+        storeSupplier = other.storeSupplier;
+        storeName = other.storeName;
+        valueSerde = other.valueSerde;
+        keySerde = other.keySerde;
+        loggingEnabled = other.loggingEnabled;
+        cachingEnabled = other.cachingEnabled;
+        topicConfig = other.topicConfig;
+        retention = other.retention;
+        shape = other.shape;
     }
 
-    /** Windows, kept that long: {@code Materialized.as(Stores.persistentWindowStore("counts", retention, size, false))}. */
-    public static <K, V, S> Materialized<K, V, S> as(WindowBytesStoreSupplier supplier) {
+    /**
+     * Specifies the name under which the store can be queried.
+     *
+     * @throws TopologyException if the name is not valid for a topic
+     */
+    public static <K, V, S extends StateStore> Materialized<K, V, S> as(String storeName) {
+        Materialized<K, V, S> created = new Materialized<>();
+        created.storeName = Named.as(storeName).name();
+        return created;
+    }
+
+    /**
+     * Specifies a key-value store from {@code Stores}. With a versioned store, joins see the value that was valid at
+     * the timestamp of a record (KIP-914).
+     */
+    public static <K, V> Materialized<K, V, KeyValueStore<Bytes, byte[]>> as(KeyValueBytesStoreSupplier supplier) {
+        Materialized<K, V, KeyValueStore<Bytes, byte[]>> created = of(supplier);
+        if (supplier instanceof BuiltInSuppliers.Versioned versioned) {
+            created.shape = versioned.shape();
+        }
+        return created;
+    }
+
+    /**
+     * Specifies a window store from {@code Stores}.
+     *
+     * @throws IllegalArgumentException if it retains duplicates
+     */
+    public static <K, V> Materialized<K, V, WindowStore<Bytes, byte[]>> as(WindowBytesStoreSupplier supplier) {
+        Materialized<K, V, WindowStore<Bytes, byte[]>> created = of(supplier);
         if (supplier.retainDuplicates()) {
             throw new IllegalArgumentException("A table has one value per window, but store " + supplier.name()
                     + " is to retain duplicates; give false for them");
         }
-        return Materialized.<K, V, S>as(supplier.name()).withRetention(supplier.retention());
+        return created.withRetention(Duration.ofMillis(supplier.retentionPeriod()));
     }
 
-    /** Sessions, kept that long: {@code Materialized.as(Stores.persistentSessionStore("visits", retention))}. */
-    public static <K, V, S> Materialized<K, V, S> as(SessionBytesStoreSupplier supplier) {
-        return Materialized.<K, V, S>as(supplier.name()).withRetention(supplier.retention());
+    /** Specifies a session store from {@code Stores}. */
+    public static <K, V> Materialized<K, V, SessionStore<Bytes, byte[]>> as(SessionBytesStoreSupplier supplier) {
+        Materialized<K, V, SessionStore<Bytes, byte[]>> created = of(supplier);
+        return created.withRetention(Duration.ofMillis(supplier.retentionPeriod()));
     }
 
     /**
-     * A table of versions (KIP-914): joins see what was valid at a record's time, and what comes late changes no result that is later:
-     * {@code builder.table("prices", Materialized.as(Stores.persistentVersionedKeyValueStore("prices", Duration.ofHours(1))))}.
+     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
+     * choice is not applied.
      */
-    public static <K, V, S> Materialized<K, V, S> as(VersionedBytesStoreSupplier supplier) {
-        return new Materialized<>(
-                new Named(supplier.name()), null, null, true, false, null, supplier.shape(), Map.of());
+    public static <K, V, S extends StateStore> Materialized<K, V, S> as(DslStoreSuppliers storeSuppliers) {
+        return new Materialized<K, V, S>().withStoreType(storeSuppliers);
     }
 
-    public static <K, V, S> Materialized<K, V, S> with(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return new Materialized<>(null, keySerde, valueSerde, true, true, null, StoreShape.KEY_VALUE, Map.of());
+    private static <K, V, S extends StateStore> Materialized<K, V, S> of(StoreSupplier<S> supplier) {
+        Materialized<K, V, S> created = as(BuiltInSuppliers.checked(supplier).name());
+        created.storeSupplier = supplier;
+        return created;
     }
 
-    public Materialized<K, V, S> withKeySerde(Serde<K> serde) {
-        return new Materialized<>(named, serde, valueSerde, isLogged, isCached, retention, shape, changelogConfig);
+    /** Specifies the serdes. */
+    public static <K, V, S extends StateStore> Materialized<K, V, S> with(
+            @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new Materialized<K, V, S>().withKeySerde(keySerde).withValueSerde(valueSerde);
     }
 
-    public Materialized<K, V, S> withValueSerde(Serde<V> serde) {
-        return new Materialized<>(named, keySerde, serde, isLogged, isCached, retention, shape, changelogConfig);
-    }
-
-    /** Without a changelog the table begins empty where its files are gone or older than the committed offsets. */
-    public Materialized<K, V, S> withLoggingDisabled() {
-        return new Materialized<>(named, keySerde, valueSerde, false, isCached, retention, shape, changelogConfig);
-    }
-
-    /** @param config what the changelog is to have, by Kafka's names of topic settings: {@code Map.of("segment.bytes", "16777216")} */
-    public Materialized<K, V, S> withLoggingEnabled(Map<String, String> config) {
-        return new Materialized<>(named, keySerde, valueSerde, true, isCached, retention, shape, Map.copyOf(config));
-    }
-
-    /** Kept for Kafka Streams' shape: all stores rest where the application's settings say. */
-    public static <K, V, S> Materialized<K, V, S> as(DslStoreSuppliers storeSuppliers) {
-        return with(null, null);
-    }
-
-    /** Kept for Kafka Streams' shape: all stores rest where the application's settings say. */
-    public Materialized<K, V, S> withStoreType(DslStoreSuppliers storeSuppliers) {
+    /** Sets the serde of the keys. */
+    public Materialized<K, V, S> withKeySerde(@Nullable Serde<K> keySerde) {
+        this.keySerde = keySerde;
         return this;
     }
 
-    /** The store's spec with what its changelog is to have. */
-    public StoreSpec logged(StoreSpec spec) {
-        return spec.withLogging(isLogged).withChangelogConfig(isLogged ? changelogConfig : Map.of());
+    /** Sets the serde of the values. */
+    public Materialized<K, V, S> withValueSerde(@Nullable Serde<V> valueSerde) {
+        this.valueSerde = valueSerde;
+        return this;
     }
 
-    /** Hands on every update, not only the last per key and commit. */
-    public Materialized<K, V, S> withCachingDisabled() {
-        return new Materialized<>(named, keySerde, valueSerde, isLogged, false, retention, shape, changelogConfig);
+    /** Gives the store a changelog with these topic settings. A store has a changelog by default. */
+    public Materialized<K, V, S> withLoggingEnabled(Map<String, String> config) {
+        loggingEnabled = true;
+        topicConfig = Map.copyOf(config);
+        return this;
     }
 
+    /** Disables the changelog. The table is empty if its files are lost or older than the committed offsets. */
+    public Materialized<K, V, S> withLoggingDisabled() {
+        loggingEnabled = false;
+        topicConfig = Map.of();
+        return this;
+    }
+
+    /** Forwards only the last update of each key per commit. This is the default. */
     public Materialized<K, V, S> withCachingEnabled() {
-        return new Materialized<>(named, keySerde, valueSerde, isLogged, true, retention, shape, changelogConfig);
+        cachingEnabled = true;
+        return this;
     }
 
-    /** How long a window or session is kept behind stream time; at least as long as it may change. */
-    public Materialized<K, V, S> withRetention(Duration retention) {
-        return new Materialized<>(named, keySerde, valueSerde, isLogged, isCached, retention, shape, changelogConfig);
+    /** Forwards every update. */
+    public Materialized<K, V, S> withCachingDisabled() {
+        cachingEnabled = false;
+        return this;
     }
 
     /**
-     * Ends rows that have not been updated for {@code ttl}, by event time: they are deleted, and whatever is behind the table hears of it as
-     * of any deletion: {@code builder.table("sessions", Materialized.with(Serdes.String(), session).withTtl(Duration.ofHours(1)))}. Time goes
-     * on with the records that come to the table or are joined with it, or by the watermarks of its task.
+     * Sets how long windows or sessions are kept, in stream time. It must be at least their size plus the grace
+     * period.
      *
-     * @throws TopologyException for a store of versions, which has a history retention; windows have {@link #withRetention}
+     * @throws IllegalArgumentException if the retention is negative
+     */
+    public Materialized<K, V, S> withRetention(Duration retention) {
+        if (retention.isNegative()) {
+            throw new IllegalArgumentException("Expected a retention of at least 0, but found " + retention);
+        }
+        this.retention = retention;
+        return this;
+    }
+
+    /**
+     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
+     * choice is not applied.
+     */
+    public Materialized<K, V, S> withStoreType(DslStoreSuppliers storeSuppliers) {
+        Objects.requireNonNull(storeSuppliers, "storeSuppliers cannot be null");
+        return this;
+    }
+
+    /**
+     * Deletes rows that have not been updated for {@code ttl} of event time, and forwards the deletions. Event time
+     * advances with the records that update or join the table, or with the watermarks of its task. Kafka Streams does
+     * not have this method.
+     *
+     * @throws IllegalArgumentException if the time is less than 1 ms
+     * @throws TopologyException if the store is versioned
      */
     public Materialized<K, V, S> withTtl(Duration ttl) {
         if (ttl.toMillis() < 1) {
             throw new IllegalArgumentException("Expected a time to live of at least 1 ms, but found " + ttl);
         }
         if (shape.kind() == StoreShape.Kind.VERSIONED) {
-            throw new TopologyException("store " + (named == null ? "" : named.name())
+            throw new TopologyException("store " + storeName
                     + " keeps versions, which end by its history retention; leave withTtl out, or take another store");
         }
-        return new Materialized<>(
-                named,
-                keySerde,
-                valueSerde,
-                isLogged,
-                isCached,
-                retention,
-                StoreShape.expiring(ttl.toMillis()),
-                changelogConfig);
-    }
-
-    /** @throws TopologyException when rows are to have a time to live, with what to do instead */
-    public Materialized<K, V, S> withoutTtl(String table, String remedy) {
-        if (shape.isExpiring()) {
-            throw new TopologyException(table + " cannot have a time to live; " + remedy);
-        }
+        shape = StoreShape.expiring(ttl.toMillis());
         return this;
     }
 
-    /** What {@link #withRetention} asked for, or {@code neededMs}. */
-    public long retentionMs(long neededMs, String store, String needs) {
-        withoutTtl("the table of windows " + store, "use withRetention: windows end by their own time");
-        if (retention == null) {
-            return neededMs;
-        }
-        if (retention.toMillis() < neededMs) {
-            throw new IllegalArgumentException("The retention period of the window store " + store
-                    + " must be no smaller than " + needs + ". Got retention=[" + retention.toMillis()
-                    + "], needed=[" + neededMs + "]");
-        }
-        return retention.toMillis();
+    /** Returns the name of the store, or null if it is generated. */
+    public @Nullable Named named() {
+        return storeName == null ? null : Named.as(storeName);
+    }
+
+    /** Returns the serde of the keys, or null. */
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** Returns the serde of the values, or null. */
+    public @Nullable Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    /** Returns true if the store has a changelog. */
+    public boolean isLogged() {
+        return loggingEnabled;
+    }
+
+    /**
+     * Returns true if only the last update of each key per commit is forwarded. Versioned stores forward every
+     * update.
+     */
+    public boolean isCached() {
+        return cachingEnabled && shape.kind() != StoreShape.Kind.VERSIONED;
+    }
+
+    /** Returns the topic settings of the changelog. */
+    public Map<String, String> changelogConfig() {
+        return topicConfig;
+    }
+
+    /** Returns the retention of windows or sessions, or null for the minimum. */
+    public @Nullable Duration retention() {
+        return retention;
+    }
+
+    /** Returns the engine's description of a key-value store. */
+    public StoreShape shape() {
+        return shape;
     }
 }

@@ -1,7 +1,9 @@
 package io.splashdam.streams.kstream;
 
-/** Makes one aggregate of two sessions' aggregates. */
+/** Merges the aggregates of two sessions. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface Merger<K, V> {
+
+    /** Returns the aggregate of the merged session. */
     V apply(K key, V one, V other);
 }

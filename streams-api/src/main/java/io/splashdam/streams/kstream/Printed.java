@@ -1,9 +1,9 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.streams.errors.TopologyException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,69 +11,80 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where records are printed, and how: {@code [label]: key, value}.
+ * Specifies how records are printed: {@code s.print(Printed.<String, Long>toSysOut().withLabel("counts"))}. A line
+ * has the form {@code [label]: key, value}.
  *
- * <pre>{@code
- * s.print(Printed.<String, Long>toSysOut().withLabel("counts"));
- * }</pre>
+ * <p>Not thread-safe. The methods that begin with {@code with} change this object and return it.
  */
-public final class Printed<K, V> {
-    private final PrintStream stream;
-    private final @Nullable String label;
-    private final @Nullable Named named;
-    private final KeyValueMapper<? super K, ? super V, String> mapper;
+public class Printed<K, V> {
+    protected final OutputStream outputStream;
+    protected @Nullable String label;
+    protected @Nullable String processorName;
+    protected KeyValueMapper<? super K, ? super V, String> mapper = (key, value) -> key + ", " + value;
 
-    private Printed(
-            PrintStream stream,
-            @Nullable String label,
-            @Nullable Named named,
-            KeyValueMapper<? super K, ? super V, String> mapper) {
-        this.stream = stream;
-        this.label = label;
-        this.named = named;
-        this.mapper = mapper;
+    private Printed(OutputStream outputStream) {
+        this.outputStream = outputStream;
     }
 
+    /** Creates a copy. */
+    protected Printed(Printed<K, V> other) {
+        outputStream = other.outputStream;
+        label = other.label;
+        processorName = other.processorName;
+        mapper = other.mapper;
+    }
+
+    /** Prints to the standard output. */
     public static <K, V> Printed<K, V> toSysOut() {
-        return new Printed<>(System.out, null, null, (key, value) -> key + ", " + value);
+        return new Printed<>(System.out);
     }
 
-    /** Appends to nothing: the file is written anew. */
+    /**
+     * Prints to a file in UTF-8. An existing file is overwritten.
+     *
+     * @throws TopologyException if the path is empty, or the file cannot be created
+     */
     public static <K, V> Printed<K, V> toFile(String path) {
         if (path.isBlank()) {
-            throw new IllegalArgumentException("Expected the path of a file to print to, but found none");
+            throw new TopologyException("the path of the file to print to is empty");
         }
         try {
-            OutputStream file = Files.newOutputStream(Path.of(path));
-            return new Printed<>(
-                    new PrintStream(file, true, StandardCharsets.UTF_8),
-                    null,
-                    null,
-                    (key, value) -> key + ", " + value);
+            return new Printed<>(Files.newOutputStream(Path.of(path)));
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot print to " + path, e);
+            throw new TopologyException("cannot print to " + path, e);
         }
     }
 
-    public Printed<K, V> withLabel(String newLabel) {
-        return new Printed<>(stream, newLabel, named, mapper);
+    /** Sets the label. The default is the name of the upstream operator. */
+    public Printed<K, V> withLabel(String label) {
+        this.label = Objects.requireNonNull(label, "label cannot be null");
+        return this;
     }
 
+    /** Sets the name of the operator. */
     public Printed<K, V> withName(String name) {
-        return new Printed<>(stream, label, Named.as(name), mapper);
+        processorName = name;
+        return this;
     }
 
-    public Printed<K, V> withKeyValueMapper(KeyValueMapper<? super K, ? super V, String> newMapper) {
-        return new Printed<>(stream, label, named, newMapper);
+    /** Sets the function that converts a record to text. */
+    public Printed<K, V> withKeyValueMapper(KeyValueMapper<? super K, ? super V, String> mapper) {
+        this.mapper = Objects.requireNonNull(mapper, "mapper cannot be null");
+        return this;
     }
 
-    @Nullable
-    public Named named() {
-        return named;
+    /** Returns the name of the operator, or null if it is generated. */
+    public @Nullable Named named() {
+        return processorName == null ? null : Named.as(processorName);
     }
 
-    public ForeachAction<K, V> action(String node) {
-        String shown = Objects.requireNonNullElse(label, node);
-        return (key, value) -> stream.println("[" + shown + "]: " + mapper.apply(key, value));
+    /** Returns an action that prints a record. It uses {@code defaultLabel} if no label has been set. */
+    public ForeachAction<K, V> action(String defaultLabel) {
+        PrintStream stream = outputStream instanceof PrintStream printing
+                ? printing
+                : new PrintStream(outputStream, true, StandardCharsets.UTF_8);
+        String shown = Objects.requireNonNullElse(label, defaultLabel);
+        KeyValueMapper<? super K, ? super V, String> text = mapper;
+        return (key, value) -> stream.println("[" + shown + "]: " + text.apply(key, value));
     }
 }

@@ -1,7 +1,9 @@
 package io.splashdam.streams.kstream;
 
-/** Makes one value of two; null deletes the key. */
+/** Combines two values into one. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface Reducer<V> {
+
+    /** Returns the new aggregate. Null deletes the key. */
     V apply(V aggregate, V value);
 }

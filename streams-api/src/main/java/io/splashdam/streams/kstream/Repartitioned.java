@@ -1,63 +1,115 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StreamPartitioner;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a stream is led to the tasks that own its keys.
+ * Specifies a repartition topic: {@code s.repartition(Repartitioned.as("by-customer"))}.
  *
- * <pre>{@code
- * s.selectKey((id, order) -> order.customer()).repartition(Repartitioned.with(Serdes.String(), orders));
- * }</pre>
- *
- * @param partitions 0: as many as what leads into it
+ * <p>Immutable. A null serde means the serde of the upstream operator, or else the application's default.
  */
-public record Repartitioned<K, V>(
-        @Nullable Named named,
-        @Nullable Serde<K> keySerde,
-        @Nullable Serde<V> valueSerde,
-        int partitions,
-        @Nullable StreamPartitioner<K, V> partitioner) {
-    public static <K, V> Repartitioned<K, V> as(String name) {
-        return new Repartitioned<>(Named.as(name), null, null, 0, null);
+public class Repartitioned<K, V> {
+    protected final @Nullable String name;
+    protected final @Nullable Serde<K> keySerde;
+    protected final @Nullable Serde<V> valueSerde;
+    protected final @Nullable Integer numberOfPartitions;
+    protected final @Nullable StreamPartitioner<K, V> partitioner;
+
+    private Repartitioned(
+            @Nullable String name,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            @Nullable Integer numberOfPartitions,
+            @Nullable StreamPartitioner<K, V> partitioner) {
+        this.name = name;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.numberOfPartitions = numberOfPartitions;
+        this.partitioner = partitioner;
     }
 
+    /** Creates a copy. */
+    protected Repartitioned(Repartitioned<K, V> other) {
+        this(other.name, other.keySerde, other.valueSerde, other.numberOfPartitions, other.partitioner);
+    }
+
+    /** Specifies the serdes. */
     public static <K, V> Repartitioned<K, V> with(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return new Repartitioned<>(null, keySerde, valueSerde, 0, null);
+        return new Repartitioned<>(null, keySerde, valueSerde, null, null);
     }
 
-    public static <K, V> Repartitioned<K, V> numberOfPartitions(int partitions) {
-        return new Repartitioned<K, V>(null, null, null, 0, null).withNumberOfPartitions(partitions);
+    /** Specifies the number of partitions, which must be at least 1. */
+    public static <K, V> Repartitioned<K, V> numberOfPartitions(int count) {
+        if (count < 1) {
+            throw new TopologyException(
+                    "a repartition topic is to have " + count + " partitions; expected at least one");
+        }
+        return new Repartitioned<>(null, null, null, count, null);
     }
 
-    public Repartitioned<K, V> withName(String name) {
-        return new Repartitioned<>(Named.as(name), keySerde, valueSerde, partitions, partitioner);
+    /** Specifies the partitioner. */
+    public static <K, V> Repartitioned<K, V> streamPartitioner(@Nullable StreamPartitioner<K, V> partitioner) {
+        return new Repartitioned<>(null, null, null, null, partitioner);
     }
 
-    public Repartitioned<K, V> withKeySerde(Serde<K> serde) {
-        return new Repartitioned<>(named, serde, valueSerde, partitions, partitioner);
+    /** Specifies the name of the topic. */
+    public static <K, V> Repartitioned<K, V> as(@Nullable String name) {
+        return new Repartitioned<>(name, null, null, null, null);
     }
 
-    public Repartitioned<K, V> withValueSerde(Serde<V> serde) {
-        return new Repartitioned<>(named, keySerde, serde, partitions, partitioner);
+    /** Sets the name of the topic. */
+    public Repartitioned<K, V> withName(@Nullable String name) {
+        return new Repartitioned<>(name, keySerde, valueSerde, numberOfPartitions, partitioner);
     }
 
-    /** As many tasks work behind it: {@code Repartitioned.as("by-customer").withNumberOfPartitions(12)}. */
+    /** Sets the serde of the keys. */
+    public Repartitioned<K, V> withKeySerde(@Nullable Serde<K> keySerde) {
+        return new Repartitioned<>(name, keySerde, valueSerde, numberOfPartitions, partitioner);
+    }
+
+    /** Sets the serde of the values. */
+    public Repartitioned<K, V> withValueSerde(@Nullable Serde<V> valueSerde) {
+        return new Repartitioned<>(name, keySerde, valueSerde, numberOfPartitions, partitioner);
+    }
+
+    /** Sets the number of partitions, which must be at least 1. As many tasks process the records. */
     public Repartitioned<K, V> withNumberOfPartitions(int count) {
         if (count < 1) {
-            throw new TopologyException("a repartitioning is to have " + count + " partitions; expected at least one");
+            throw new TopologyException(
+                    "a repartition topic is to have " + count + " partitions; expected at least one");
         }
-        return new Repartitioned<>(named, keySerde, valueSerde, count, partitioner);
+        return new Repartitioned<>(name, keySerde, valueSerde, count, partitioner);
     }
 
-    public static <K, V> Repartitioned<K, V> streamPartitioner(StreamPartitioner<K, V> chosen) {
-        return new Repartitioned<>(null, null, null, 0, chosen);
+    /** Sets the partitioner. */
+    public Repartitioned<K, V> withStreamPartitioner(@Nullable StreamPartitioner<K, V> partitioner) {
+        return new Repartitioned<>(name, keySerde, valueSerde, numberOfPartitions, partitioner);
     }
 
-    /** Which of the partitions a record goes to; without it by the key's bytes. */
-    public Repartitioned<K, V> withStreamPartitioner(StreamPartitioner<K, V> chosen) {
-        return new Repartitioned<>(named, keySerde, valueSerde, partitions, chosen);
+    /** Returns the name, or null if it is generated. */
+    public @Nullable Named named() {
+        return name == null ? null : Named.as(name);
+    }
+
+    /** Returns the serde of the keys, or null. */
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** Returns the serde of the values, or null. */
+    public @Nullable Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    /** Returns the partitioner, or null if the bytes of the key determine the partition. */
+    public @Nullable StreamPartitioner<K, V> partitioner() {
+        return partitioner;
+    }
+
+    /** Returns the number of partitions, or 0 for as many as the input has. */
+    public int partitions() {
+        return numberOfPartitions == null ? 0 : numberOfPartitions;
     }
 }

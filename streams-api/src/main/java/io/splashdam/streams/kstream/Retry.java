@@ -8,17 +8,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often a step is tried again with a record at which it threw: {@code Retry.after(Duration.ofSeconds(1), Duration.ofMinutes(1),
- * Duration.ofHours(1)).on(failure -> failure instanceof IOException).withDeadLetters("orders-dead")}.
+ * Specifies how often an operator is retried for a record: {@code Retry.after(Duration.ofSeconds(1),
+ * Duration.ofMinutes(1)).withDeadLetters("orders-dead")}. Immutable. Kafka Streams does not have this class.
  *
- * @param pauses before each attempt after the first
- * @param isRetried which failures are worth another attempt
- * @param deadLetterTopic gets what has failed for good; null: the handler of processing exceptions decides
+ * @param pauses the pause before each attempt after the first
+ * @param isRetried returns true for the exceptions that are retried
+ * @param deadLetterTopic receives the records whose last attempt has failed; if null, the processing exception
+ *     handler decides
  */
 public record Retry(
         List<Duration> pauses,
         Predicate<Throwable> isRetried,
         @Nullable String deadLetterTopic) {
+
+    /** Throws a {@link TopologyException} if there is no pause, or a negative one. */
     public Retry {
         pauses = List.copyOf(pauses);
         if (pauses.isEmpty() || pauses.stream().anyMatch(Duration::isNegative)) {
@@ -27,19 +30,19 @@ public record Retry(
         }
     }
 
-    /** One more attempt after each of these pauses. */
+    /** Makes one more attempt after each of these pauses. */
     public static Retry after(Duration first, Duration... others) {
         return new Retry(Stream.concat(Stream.of(first), Stream.of(others)).toList(), failure -> true, null);
     }
 
-    /** Only such failures are worth another attempt. */
+    /** Retries only the exceptions for which the predicate is true. */
     public Retry on(Predicate<Throwable> failures) {
         return new Retry(pauses, failures, deadLetterTopic);
     }
 
     /**
-     * What has failed for good goes to a topic, which must exist, with the headers of a {@linkplain io.splashdam.streams.errors.DeadLetter dead letter};
-     * whatever the application's handlers say.
+     * Writes records whose last attempt has failed to a topic, which must exist. They have the headers of a {@link
+     * io.splashdam.streams.errors.DeadLetter}. The application's handlers are not called.
      */
     public Retry withDeadLetters(String topic) {
         return new Retry(pauses, isRetried, topic);

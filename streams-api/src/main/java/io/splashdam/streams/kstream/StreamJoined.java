@@ -1,79 +1,311 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.state.DslStoreSuppliers;
+import io.splashdam.streams.state.WindowBytesStoreSupplier;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How two streams are joined: serdes, names, changelogs.
+ * Specifies how two streams are joined: {@code StreamJoined.with(Serdes.String(), Serdes.Long(), Serdes.Long())}.
  *
- * <pre>{@code
- * clicks.join(views, (c, v) -> c + v, windows, StreamJoined.with(Serdes.String(), Serdes.Long(), Serdes.Long()));
- * }</pre>
- *
- * @param storeName from which the names of the stores are made; null: generated
+ * <p>Immutable. A null serde means the serde of the upstream operator, or else the application's default.
  */
-public record StreamJoined<K, V1, V2>(
-        @Nullable Serde<K> keySerde,
-        @Nullable Serde<V1> valueSerde,
-        @Nullable Serde<V2> otherValueSerde,
-        @Nullable Named named,
-        @Nullable Named storeName,
-        boolean isLogged,
-        @Nullable String lateTopic) {
+public class StreamJoined<K, V1, V2> {
+    protected final @Nullable Serde<K> keySerde;
+    protected final @Nullable Serde<V1> valueSerde;
+    protected final @Nullable Serde<V2> otherValueSerde;
+    protected final @Nullable WindowBytesStoreSupplier thisStoreSupplier;
+    protected final @Nullable WindowBytesStoreSupplier otherStoreSupplier;
+    protected final @Nullable String name;
+    protected final @Nullable String storeName;
+    protected final boolean loggingEnabled;
+    protected final Map<String, String> topicConfig;
+    private final @Nullable String lateTopic;
+
+    private StreamJoined(
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V1> valueSerde,
+            @Nullable Serde<V2> otherValueSerde,
+            @Nullable WindowBytesStoreSupplier thisStoreSupplier,
+            @Nullable WindowBytesStoreSupplier otherStoreSupplier,
+            @Nullable String name,
+            @Nullable String storeName,
+            boolean loggingEnabled,
+            Map<String, String> topicConfig,
+            @Nullable String lateTopic) {
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.otherValueSerde = otherValueSerde;
+        this.thisStoreSupplier = thisStoreSupplier;
+        this.otherStoreSupplier = otherStoreSupplier;
+        this.name = name;
+        this.storeName = storeName;
+        this.loggingEnabled = loggingEnabled;
+        this.topicConfig = topicConfig;
+        this.lateTopic = lateTopic;
+    }
+
+    /** Creates a copy. */
+    protected StreamJoined(StreamJoined<K, V1, V2> other) {
+        this(
+                other.keySerde,
+                other.valueSerde,
+                other.otherValueSerde,
+                other.thisStoreSupplier,
+                other.otherStoreSupplier,
+                other.name,
+                other.storeName,
+                other.loggingEnabled,
+                other.topicConfig,
+                other.lateTopic);
+    }
+
+    /** Specifies the serdes. */
     public static <K, V1, V2> StreamJoined<K, V1, V2> with(
             @Nullable Serde<K> keySerde, @Nullable Serde<V1> valueSerde, @Nullable Serde<V2> otherValueSerde) {
-        return new StreamJoined<>(keySerde, valueSerde, otherValueSerde, null, null, true, null);
-    }
-
-    /** Under a name for the stores. */
-    public static <K, V1, V2> StreamJoined<K, V1, V2> as(String storeName) {
-        return new StreamJoined<>(null, null, null, null, new Named(storeName), true, null);
-    }
-
-    /** Kept for Kafka Streams' shape: all stores rest where the application's settings say. */
-    public static <K, V1, V2> StreamJoined<K, V1, V2> with(DslStoreSuppliers storeSuppliers) {
-        return with(null, null, null);
-    }
-
-    /** Kept for Kafka Streams' shape: all stores rest where the application's settings say. */
-    public StreamJoined<K, V1, V2> withDslStoreSuppliers(DslStoreSuppliers storeSuppliers) {
-        return this;
-    }
-
-    public StreamJoined<K, V1, V2> withKeySerde(Serde<K> serde) {
-        return new StreamJoined<>(serde, valueSerde, otherValueSerde, named, storeName, isLogged, lateTopic);
-    }
-
-    public StreamJoined<K, V1, V2> withValueSerde(Serde<V1> serde) {
-        return new StreamJoined<>(keySerde, serde, otherValueSerde, named, storeName, isLogged, lateTopic);
-    }
-
-    public StreamJoined<K, V1, V2> withOtherValueSerde(Serde<V2> serde) {
-        return new StreamJoined<>(keySerde, valueSerde, serde, named, storeName, isLogged, lateTopic);
-    }
-
-    /** Names the operators. */
-    public StreamJoined<K, V1, V2> withName(String name) {
-        return new StreamJoined<>(
-                keySerde, valueSerde, otherValueSerde, new Named(name), storeName, isLogged, lateTopic);
-    }
-
-    /** Names the stores. */
-    public StreamJoined<K, V1, V2> withStoreName(String name) {
-        return new StreamJoined<>(keySerde, valueSerde, otherValueSerde, named, new Named(name), isLogged, lateTopic);
-    }
-
-    /** Without changelogs the stores begin empty where their files are gone. */
-    public StreamJoined<K, V1, V2> withLoggingDisabled() {
-        return new StreamJoined<>(keySerde, valueSerde, otherValueSerde, named, storeName, false, lateTopic);
+        return new StreamJoined<>(keySerde, valueSerde, otherValueSerde, null, null, null, null, true, Map.of(), null);
     }
 
     /**
-     * Writes records of either side that come too late to be met to a topic, which must exist, within the same commit. Headers say how late
-     * ({@link io.splashdam.engine.operator.LateRecords}).
+     * Specifies the stores. They must come from {@code Stores}, retain duplicates, and match the windows of the join.
+     */
+    public static <K, V1, V2> StreamJoined<K, V1, V2> with(
+            WindowBytesStoreSupplier thisSupplier, WindowBytesStoreSupplier otherSupplier) {
+        return new StreamJoined<>(null, null, null, thisSupplier, otherSupplier, null, null, true, Map.of(), null);
+    }
+
+    /**
+     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
+     * choice is not applied.
+     */
+    public static <K, V1, V2> StreamJoined<K, V1, V2> with(DslStoreSuppliers storeSuppliers) {
+        return new StreamJoined<>(null, null, null, null, null, null, null, true, Map.of(), null);
+    }
+
+    /** Specifies the beginning of the names of the stores. */
+    public static <K, V1, V2> StreamJoined<K, V1, V2> as(String storeName) {
+        return new StreamJoined<>(null, null, null, null, null, null, storeName, true, Map.of(), null);
+    }
+
+    /** Sets the beginning of the names of the operators and repartition topics. */
+    public StreamJoined<K, V1, V2> withName(@Nullable String name) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Sets the beginning of the names of the stores. */
+    public StreamJoined<K, V1, V2> withStoreName(@Nullable String storeName) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Sets the serde of the keys. */
+    public StreamJoined<K, V1, V2> withKeySerde(@Nullable Serde<K> keySerde) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Sets the serde of the values. */
+    public StreamJoined<K, V1, V2> withValueSerde(@Nullable Serde<V1> valueSerde) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Sets the serde of the right values. */
+    public StreamJoined<K, V1, V2> withOtherValueSerde(@Nullable Serde<V2> serde) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                serde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /**
+     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
+     * choice is not applied.
+     */
+    public StreamJoined<K, V1, V2> withDslStoreSuppliers(DslStoreSuppliers storeSuppliers) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Sets the store of the left stream. */
+    public StreamJoined<K, V1, V2> withThisStoreSupplier(WindowBytesStoreSupplier supplier) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                supplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Sets the store of the right stream. */
+    public StreamJoined<K, V1, V2> withOtherStoreSupplier(WindowBytesStoreSupplier supplier) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                supplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                lateTopic);
+    }
+
+    /** Gives the stores changelogs with these topic settings. */
+    public StreamJoined<K, V1, V2> withLoggingEnabled(Map<String, String> config) {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                true,
+                Map.copyOf(config),
+                lateTopic);
+    }
+
+    /** Disables the changelogs. The stores are empty after their files have been lost. */
+    public StreamJoined<K, V1, V2> withLoggingDisabled() {
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                false,
+                Map.of(),
+                lateTopic);
+    }
+
+    /**
+     * Writes the records that are too late to be joined to a topic, which must exist, within the same commit. They
+     * have the headers of {@link io.splashdam.engine.operator.LateRecords}. Kafka Streams does not have this method.
      */
     public StreamJoined<K, V1, V2> withLateRecords(String topic) {
-        return new StreamJoined<>(keySerde, valueSerde, otherValueSerde, named, storeName, isLogged, topic);
+        return new StreamJoined<>(
+                keySerde,
+                valueSerde,
+                otherValueSerde,
+                thisStoreSupplier,
+                otherStoreSupplier,
+                name,
+                storeName,
+                loggingEnabled,
+                topicConfig,
+                topic);
+    }
+
+    /** Returns the serde of the keys, or null. */
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** Returns the serde of the left values, or null. */
+    public @Nullable Serde<V1> valueSerde() {
+        return valueSerde;
+    }
+
+    /** Returns the serde of the right values, or null. */
+    public @Nullable Serde<V2> otherValueSerde() {
+        return otherValueSerde;
+    }
+
+    /** Returns the supplier of the left store, or null. */
+    public @Nullable WindowBytesStoreSupplier thisStoreSupplier() {
+        return thisStoreSupplier;
+    }
+
+    /** Returns the supplier of the right store, or null. */
+    public @Nullable WindowBytesStoreSupplier otherStoreSupplier() {
+        return otherStoreSupplier;
+    }
+
+    /** Returns the name, or null if it is generated. */
+    public @Nullable Named named() {
+        return name == null ? null : Named.as(name);
+    }
+
+    /** Returns the beginning of the names of the stores, or null. */
+    public @Nullable Named storeName() {
+        return storeName == null ? null : Named.as(storeName);
+    }
+
+    /** Returns true if the stores have changelogs. */
+    public boolean isLogged() {
+        return loggingEnabled;
+    }
+
+    /** Returns the topic settings of the changelogs. */
+    public Map<String, String> changelogConfig() {
+        return topicConfig;
+    }
+
+    /** Returns the topic for late records, or null. */
+    public @Nullable String lateTopic() {
+        return lateTopic;
     }
 }

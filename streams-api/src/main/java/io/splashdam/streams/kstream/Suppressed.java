@@ -1,119 +1,72 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.engine.dsl.Suppression;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Objects;
 
 /**
- * How long a table's changes are held back, so that only the last of several leaves (KIP-328).
- *
- * <pre>{@code
- * counts.suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()))
- * counts.suppress(Suppressed.untilTimeLimit(Duration.ofMinutes(5), BufferConfig.maxRecords(1000)))
- * }</pre>
- *
- * @param limit null: until the window closes
+ * Specifies how long the changes of a table are held back, so that only the last of several is forwarded (KIP-328):
+ * {@code counts.suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()))}. Immutable.
  */
-public record Suppressed<K>(
-        @Nullable Duration limit,
-        BufferConfig<?> buffer,
-        @Nullable Named named) {
-    /** Only the final result of each window leaves, when the window has closed. */
-    public static Suppressed<Windowed<?>> untilWindowCloses(StrictBufferConfig buffer) {
-        return new Suppressed<>(null, buffer, null);
+public interface Suppressed<K> {
+
+    /** Forwards only the final result of each window, when the window has closed. */
+    static Suppressed<Windowed<?>> untilWindowCloses(StrictBufferConfig buffer) {
+        return Suppression.of(null, buffer);
     }
 
-    /** Of a key's changes within {@code limit} of stream time the last one leaves. */
-    public static <K> Suppressed<K> untilTimeLimit(Duration limit, BufferConfig<?> buffer) {
-        return new Suppressed<>(limit, buffer, null);
+    /** Forwards only the last change of a key within {@code limit} of stream time. */
+    static <K> Suppressed<K> untilTimeLimit(Duration limit, BufferConfig<?> buffer) {
+        return Suppression.of(Objects.requireNonNull(limit, "limit cannot be null"), buffer);
     }
 
-    public Suppressed<K> withName(String name) {
-        return new Suppressed<>(limit, buffer, new Named(name));
+    /** Sets the name of the operator. That of its store ends with {@code -store}. */
+    Suppressed<K> withName(String name);
+
+    /** Specifies how much may be held back. Immutable. */
+    interface BufferConfig<B extends BufferConfig<B>> {
+
+        /** Holds at most this many keys. The oldest are forwarded early if there are more. */
+        static EagerBufferConfig maxRecords(long count) {
+            return unbounded().emitEarlyWhenFull().withMaxRecords(count);
+        }
+
+        /** Holds at most about this many bytes. The oldest changes are forwarded early if there are more. */
+        static EagerBufferConfig maxBytes(long bytes) {
+            return unbounded().emitEarlyWhenFull().withMaxBytes(bytes);
+        }
+
+        /** Holds as much as fits on the heap. */
+        static StrictBufferConfig unbounded() {
+            return Suppression.unboundedBuffer();
+        }
+
+        /** Sets the maximum number of keys. */
+        B withMaxRecords(long count);
+
+        /** Sets the maximum size of keys, values and headers in bytes. */
+        B withMaxBytes(long bytes);
+
+        /** Removes the limits. */
+        StrictBufferConfig withNoBound();
+
+        /** Stops the application if a limit is exceeded. */
+        StrictBufferConfig shutDownWhenFull();
+
+        /** Forwards the oldest changes early if a limit is exceeded. */
+        EagerBufferConfig emitEarlyWhenFull();
+
+        /** Disables the changelog. Changes that are held back are lost together with the files of the store. */
+        B withLoggingDisabled();
+
+        /** Gives the buffer a changelog with these topic settings. */
+        B withLoggingEnabled(Map<String, String> config);
     }
 
-    /**
-     * How much may be held.
-     *
-     * @param <B> the config itself
-     */
-    public abstract static sealed class BufferConfig<B extends BufferConfig<B>>
-            permits StrictBufferConfig, EagerBufferConfig {
-        public final long maxRecords;
-        public final long maxBytes;
-        public final boolean isLogged;
+    /** A buffer that never forwards a change early. */
+    interface StrictBufferConfig extends BufferConfig<StrictBufferConfig> {}
 
-        BufferConfig(long maxRecords, long maxBytes, boolean isLogged) {
-            this.maxRecords = maxRecords;
-            this.maxBytes = maxBytes;
-            this.isLogged = isLogged;
-        }
-
-        /** At most this many keys; the oldest leave early when there are more. */
-        public static EagerBufferConfig maxRecords(long count) {
-            return new EagerBufferConfig(count, Long.MAX_VALUE, true);
-        }
-
-        /** At most about this many bytes of keys, values and headers; the oldest leave early when there are more. */
-        public static EagerBufferConfig maxBytes(long bytes) {
-            return new EagerBufferConfig(Long.MAX_VALUE, bytes, true);
-        }
-
-        /** As much as fits on the heap. */
-        public static StrictBufferConfig unbounded() {
-            return new StrictBufferConfig(Long.MAX_VALUE, Long.MAX_VALUE, true);
-        }
-
-        abstract B with(long records, long bytes, boolean logged);
-
-        public B withMaxRecords(long count) {
-            return with(count, maxBytes, isLogged);
-        }
-
-        public B withMaxBytes(long bytes) {
-            return with(maxRecords, bytes, isLogged);
-        }
-
-        /** Without a changelog what is held is gone where the store's files are gone. */
-        public B withLoggingDisabled() {
-            return with(maxRecords, maxBytes, false);
-        }
-
-        public StrictBufferConfig withNoBound() {
-            return new StrictBufferConfig(Long.MAX_VALUE, Long.MAX_VALUE, isLogged);
-        }
-
-        /** More than may be held stops the application. */
-        public StrictBufferConfig shutDownWhenFull() {
-            return new StrictBufferConfig(maxRecords, maxBytes, isLogged);
-        }
-
-        /** What is more than may be held leaves early. */
-        public EagerBufferConfig emitEarlyWhenFull() {
-            return new EagerBufferConfig(maxRecords, maxBytes, isLogged);
-        }
-    }
-
-    /** Nothing leaves early. */
-    public static final class StrictBufferConfig extends BufferConfig<StrictBufferConfig> {
-        StrictBufferConfig(long maxRecords, long maxBytes, boolean isLogged) {
-            super(maxRecords, maxBytes, isLogged);
-        }
-
-        @Override
-        StrictBufferConfig with(long records, long bytes, boolean logged) {
-            return new StrictBufferConfig(records, bytes, logged);
-        }
-    }
-
-    /** The oldest leave early when there is no more room. */
-    public static final class EagerBufferConfig extends BufferConfig<EagerBufferConfig> {
-        EagerBufferConfig(long maxRecords, long maxBytes, boolean isLogged) {
-            super(maxRecords, maxBytes, isLogged);
-        }
-
-        @Override
-        EagerBufferConfig with(long records, long bytes, boolean logged) {
-            return new EagerBufferConfig(records, bytes, logged);
-        }
-    }
+    /** A buffer that forwards the oldest changes early when it is full. */
+    interface EagerBufferConfig extends BufferConfig<EagerBufferConfig> {}
 }

@@ -16,8 +16,12 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class TimeWindows extends Windows<TimeWindow> {
-    private final long sizeMs;
-    private final long advanceMs;
+    /** The size of a window in milliseconds. */
+    public final long sizeMs;
+
+    /** The time between the starts of two successive windows, in milliseconds. */
+    public final long advanceMs;
+
     private final long graceMs;
 
     private TimeWindows(long sizeMs, long advanceMs, long graceMs) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Defines a single window without an end. It contains all records from a start time on. */
 public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
-    private final long startMs;
+    /** The start of the window in milliseconds since 1970. */
+    public final long startMs;
 
     private UnlimitedWindows(long startMs) {
         this.startMs = startMs;
@@ -43,7 +44,7 @@ public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
 
     @Override
     public long gracePeriodMs() {
-        return NO_GRACE_MS;
+        return NO_GRACE_PERIOD;
     }
 
     @Override

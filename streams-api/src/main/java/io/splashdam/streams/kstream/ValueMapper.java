@@ -1,7 +1,9 @@
 package io.splashdam.streams.kstream;
 
-/** Makes a value of a value. */
+/** Computes a new value from a value. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface ValueMapper<V, R> {
+
+    /** Returns the new value. */
     R apply(V value);
 }

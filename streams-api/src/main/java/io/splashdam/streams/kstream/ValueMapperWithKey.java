@@ -1,7 +1,9 @@
 package io.splashdam.streams.kstream;
 
-/** Makes a value of a value and its key, which it must not change. */
+/** Computes a new value from a key and a value. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface ValueMapperWithKey<K, V, R> {
+
+    /** Returns the new value. It must not change the key. */
     R apply(K key, V value);
 }

@@ -1,15 +1,14 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.streams.state.StoreBuilder;
-import java.util.Set;
+import io.splashdam.streams.processor.ConnectedStoreProvider;
+import java.util.function.Supplier;
 
-/** Makes transformers, a new one at each call. */
+/** Creates a {@link ValueTransformerWithKey} for each task. */
 @FunctionalInterface
-public interface ValueTransformerWithKeySupplier<K, V, VR> {
-    ValueTransformerWithKey<K, V, VR> get();
+public interface ValueTransformerWithKeySupplier<K, V, VR>
+        extends ConnectedStoreProvider, Supplier<ValueTransformerWithKey<K, V, VR>> {
 
-    /** Stores that come with the transformer: they are added and connected. */
-    default Set<StoreBuilder<?>> stores() {
-        return Set.of();
-    }
+    /** Returns a new instance at each call. */
+    @Override
+    ValueTransformerWithKey<K, V, VR> get();
 }

@@ -1,16 +1,14 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.streams.kstream.internals.SessionWindow;
-import io.splashdam.streams.kstream.internals.TimeWindow;
-import io.splashdam.streams.kstream.internals.UnlimitedWindow;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Represents a time interval in milliseconds since 1970. Immutable. */
 public abstract class Window {
-    private final long startMs;
-    private final long endMs;
+    protected final long startMs;
+    protected final long endMs;
 
+    /** Creates a window. Throws an {@link IllegalArgumentException} if the start is negative or after the end. */
     public Window(long startMs, long endMs) {
         if (startMs < 0) {
             throw new IllegalArgumentException("Window startMs time cannot be negative.");
@@ -52,7 +50,8 @@ public abstract class Window {
      */
     public abstract boolean overlap(Window other);
 
-    protected void expectKindOf(Window other) {
+    /** Throws an {@link IllegalArgumentException} if the other window is of another type. */
+    protected final void expectKindOf(Window other) {
         if (other.getClass() != getClass()) {
             throw new IllegalArgumentException(
                     "Cannot compare windows of different type. Other window has type " + other.getClass() + ".");

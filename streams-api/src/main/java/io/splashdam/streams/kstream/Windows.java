@@ -5,8 +5,10 @@ import java.util.Map;
 
 /** Defines the windows of an aggregation or a join. Immutable. */
 public abstract class Windows<W extends Window> {
-    static final long NO_GRACE_MS = 0L;
+    /** The grace period of windows that close at their end, in milliseconds. */
+    protected static final long NO_GRACE_PERIOD = 0L;
 
+    // The engine implements the built-in windows only, so that there are no other subclasses.
     Windows() {}
 
     /** Returns the windows that contain a timestamp, by start time, in ascending order. */

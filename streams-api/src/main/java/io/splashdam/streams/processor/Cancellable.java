@@ -1,7 +1,9 @@
 package io.splashdam.streams.processor;
 
-/** Something that can be ended. */
+/** Cancels a punctuation. Must be called by the task's thread. */
 @FunctionalInterface
 public interface Cancellable {
+
+    /** Prevents all further calls of the punctuator. */
     void cancel();
 }

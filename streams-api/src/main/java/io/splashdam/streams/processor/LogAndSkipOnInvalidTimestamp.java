@@ -1,11 +1,19 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.streams.errors.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** A record with a negative time is left out and counted as dropped. */
-public final class LogAndSkipOnInvalidTimestamp implements TimestampExtractor {
+/** Uses the timestamp of each record. A record with a negative timestamp is dropped and counted. Thread-safe. */
+public class LogAndSkipOnInvalidTimestamp implements TimestampExtractor {
+
     @Override
     public long extract(ConsumerRecord<Object, Object> record, long partitionTime) {
-        return record.timestamp();
+        return record.timestamp() < 0
+                ? onInvalidTimestamp(record, record.timestamp(), partitionTime)
+                : record.timestamp();
+    }
+
+    /** Returns the timestamp of a record whose own timestamp is negative. */
+    public long onInvalidTimestamp(ConsumerRecord<Object, Object> record, long recordTimestamp, long partitionTime) {
+        return recordTimestamp;
     }
 }

@@ -1,22 +1,26 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.engine.processor.Headers;
-import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.processor.api.ProcessingContext;
+import org.apache.kafka.common.header.Headers;
 
-/** What a {@link ValueTransformerWithKey} knows of its surroundings: Kafka Streams' older context, which cannot forward there. */
+/**
+ * Gives a {@code ValueTransformerWithKey} access to its task and the current record. Must be used by the task's
+ * thread only.
+ */
 public interface ProcessorContext extends ProcessingContext {
-    /** Where the record came from; empty in a punctuation. */
+
+    /** Returns the topic of the source record, or an empty text in a punctuation. */
     String topic();
 
-    /** -1 in a punctuation. */
+    /** Returns the partition of the source record, or -1 in a punctuation. */
     int partition();
 
-    /** -1 in a punctuation, and behind a repartitioning in the process. */
+    /** Returns the offset of the source record, or -1 in a punctuation and after a repartitioning in memory. */
     long offset();
 
+    /** Returns the headers of the current record. */
     Headers headers();
 
-    /** Milliseconds since 1970; -1 in a punctuation. */
+    /** Returns the timestamp of the current record in milliseconds since 1970, or -1 before the first record. */
     long timestamp();
 }

@@ -1,10 +1,9 @@
 package io.splashdam.streams.processor;
 
-/** By which clock a punctuation is due. */
+/** Specifies the clock of a punctuation. */
 public enum PunctuationType {
-    /** By the largest timestamp that the task has seen: moves with records only. */
+    /** The largest timestamp that the task has seen. It advances only with records. */
     STREAM_TIME,
-
-    /** By the machine's clock. */
+    /** The system clock. */
     WALL_CLOCK_TIME
 }

@@ -1,8 +1,9 @@
 package io.splashdam.streams.processor;
 
-/** What a processor does from time to time. */
+/** Performs periodic work of a processor, on the task's thread. */
 @FunctionalInterface
 public interface Punctuator {
-    /** @param timestamp the time by which it was due: stream time or wall clock, in milliseconds since 1970 */
+
+    /** Called when the punctuation is due, with the stream time or wall-clock time in milliseconds since 1970. */
     void punctuate(long timestamp);
 }

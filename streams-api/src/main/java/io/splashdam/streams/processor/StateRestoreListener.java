@@ -1,26 +1,28 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.cluster.TopicPartition;
+import org.apache.kafka.common.TopicPartition;
 
 /**
- * Hears how stores catch up with their changelogs, on the stream threads; Kafka Streams' names. A restore of a store whose position
- * is known begins there, not at the beginning of its changelog.
+ * Is notified while state stores are restored from their changelogs. Several threads may call it at the same time. A
+ * store whose position is known is restored from that position.
  */
 public interface StateRestoreListener {
+
+    /** Called before a partition of a store is restored. */
     default void onRestoreStart(TopicPartition changelog, String store, long startingOffset, long endingOffset) {}
 
     /**
-     * The same with a reason.
-     *
-     * @param reason why the store is restored from the beginning; empty when only what it lacks is replayed
+     * Called before a partition of a store is restored. The reason says why it is restored from the beginning, and is
+     * empty otherwise. Kafka Streams does not have this method.
      */
     default void onRestoreStart(
             TopicPartition changelog, String store, long startingOffset, long endingOffset, String reason) {
         onRestoreStart(changelog, store, startingOffset, endingOffset);
     }
 
-    /** @param batchEndOffset what lies before it is in the store */
-    default void onBatchRestored(TopicPartition changelog, String store, long batchEndOffset, long recordsSoFar) {}
+    /** Called after a batch has been restored, with the offset of its last record and the number of its records. */
+    default void onBatchRestored(TopicPartition changelog, String store, long batchEndOffset, long numRestored) {}
 
-    default void onRestoreEnd(TopicPartition changelog, String store, long totalRecords) {}
+    /** Called after a partition of a store has been restored. */
+    default void onRestoreEnd(TopicPartition changelog, String store, long totalRestored) {}
 }

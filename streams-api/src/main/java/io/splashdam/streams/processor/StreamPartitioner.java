@@ -2,11 +2,22 @@ package io.splashdam.streams.processor;
 
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the partitions of a written record: {@code Produced.with(…).withStreamPartitioner((topic, k, v, n) -> Optional.of(Set.of(0)))}. */
+/** Chooses the partitions to which a record is written. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface StreamPartitioner<K, V> {
-    /** Empty: by the key's bytes. A set of none: the record is not written; of several: to each. */
+
+    /**
+     * Returns the partitions. For an empty optional, the bytes of the key determine the partition. For an empty set,
+     * the record is dropped.
+     */
     Optional<Set<Integer>> partitions(String topic, @Nullable K key, @Nullable V value, int numPartitions);
+
+    /** Returns the partitions of a record with headers. By default, the headers are ignored. */
+    default Optional<Set<Integer>> partitions(
+            String topic, @Nullable K key, @Nullable V value, Headers headers, int numPartitions) {
+        return partitions(topic, key, value, numPartitions);
+    }
 }

@@ -1,17 +1,14 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.streams.errors.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/**
- * Gives a record its time: {@code Consumed.with(…).withTimestampExtractor((order, partitionTime) -> ((Order) order.value()).placedMs())}.
- * One for all threads.
- */
+/** Determines the timestamp of each record that is read. Several stream threads may call it at the same time. */
 @FunctionalInterface
 public interface TimestampExtractor {
+
     /**
-     * Milliseconds since 1970; negative: leave the record out.
-     *
-     * @param partitionTime largest time of the partition's records before this one since the start, -1 for none
+     * Returns the timestamp in milliseconds since 1970. A record with a negative result is dropped. The argument
+     * {@code partitionTime} is the largest earlier timestamp of the partition since the start, or -1.
      */
     long extract(ConsumerRecord<Object, Object> record, long partitionTime);
 }

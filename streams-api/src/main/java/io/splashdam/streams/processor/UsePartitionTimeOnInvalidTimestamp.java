@@ -1,17 +1,26 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.streams.errors.ConsumerRecord;
+import io.splashdam.streams.errors.StreamsException;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** A record with a negative time gets the largest one of its partition so far; without such it is a failure. */
-public final class UsePartitionTimeOnInvalidTimestamp implements TimestampExtractor {
+/**
+ * Uses the timestamp of each record. A negative timestamp is replaced by the largest one of the partition so far. If
+ * there is none, the application stops. Thread-safe.
+ */
+public class UsePartitionTimeOnInvalidTimestamp implements TimestampExtractor {
+
     @Override
     public long extract(ConsumerRecord<Object, Object> record, long partitionTime) {
-        if (record.timestamp() >= 0) {
-            return record.timestamp();
-        }
+        return record.timestamp() < 0
+                ? onInvalidTimestamp(record, record.timestamp(), partitionTime)
+                : record.timestamp();
+    }
+
+    /** Returns the timestamp of a record whose own timestamp is negative. */
+    public long onInvalidTimestamp(ConsumerRecord<Object, Object> record, long recordTimestamp, long partitionTime) {
         if (partitionTime < 0) {
-            throw new IllegalArgumentException("Record at offset " + record.offset() + " of " + record.topic() + "-"
-                    + record.partition() + " has the negative timestamp " + record.timestamp()
+            throw new StreamsException("Record at offset " + record.offset() + " of " + record.topic() + "-"
+                    + record.partition() + " has the negative timestamp " + recordTimestamp
                     + ", and no record before it has another one");
         }
         return partitionTime;

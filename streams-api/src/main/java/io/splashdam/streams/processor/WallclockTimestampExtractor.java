@@ -1,10 +1,10 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.streams.errors.ConsumerRecord;
 import java.time.InstantSource;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Every record gets the time at which it is read. */
-public final class WallclockTimestampExtractor implements TimestampExtractor {
+/** Gives each record the wall-clock time at which it is read. Thread-safe. */
+public class WallclockTimestampExtractor implements TimestampExtractor {
     private final InstantSource clock = InstantSource.system();
 
     @Override

@@ -1,15 +1,16 @@
 package io.splashdam.streams.state;
 
-/** What {@code dsl.store.suppliers.class} may name: {@code BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class}. */
-public final class BuiltInDslStoreSuppliers {
+/** Holds the classes that {@code dsl.store.suppliers.class} may name. */
+public class BuiltInDslStoreSuppliers {
+    /** Stores on disk. */
     public static final DslStoreSuppliers ROCKS_DB = new RocksDBDslStoreSuppliers();
+
+    /** Stores on the heap. */
     public static final DslStoreSuppliers IN_MEMORY = new InMemoryDslStoreSuppliers();
 
-    private BuiltInDslStoreSuppliers() {}
+    /** Keeps stores on disk. */
+    public static class RocksDBDslStoreSuppliers implements DslStoreSuppliers {}
 
-    /** On disk. */
-    public static final class RocksDBDslStoreSuppliers implements DslStoreSuppliers {}
-
-    /** On the heap, filled from the changelog at each start. */
-    public static final class InMemoryDslStoreSuppliers implements DslStoreSuppliers {}
+    /** Keeps stores on the heap. They are restored from their changelogs at each start. */
+    public static class InMemoryDslStoreSuppliers implements DslStoreSuppliers {}
 }

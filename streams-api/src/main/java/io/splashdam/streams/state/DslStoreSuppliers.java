@@ -1,4 +1,7 @@
 package io.splashdam.streams.state;
 
-/** Where stores rest; see {@link BuiltInDslStoreSuppliers}. All stores of an application rest where its settings say. */
+/**
+ * Specifies a type of stores; see {@link BuiltInDslStoreSuppliers}. All stores of an application have the type that
+ * its settings specify.
+ */
 public interface DslStoreSuppliers {}

@@ -1,6 +1,6 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.state.ValueLayout;
+import org.apache.kafka.common.utils.Bytes;
 
-/** The name and layout of a store. */
-public record KeyValueBytesStoreSupplier(String name, ValueLayout layout) implements StoreSupplier {}
+/** Describes a key-value store. */
+public interface KeyValueBytesStoreSupplier extends StoreSupplier<KeyValueStore<Bytes, byte[]>> {}

@@ -1,13 +1,19 @@
 package io.splashdam.streams.state;
 
 import io.splashdam.streams.KeyValue;
+import java.io.Closeable;
 import java.util.Iterator;
 
-/** Walks entries of a store; close it. Entries that change while it walks may be seen as they were or as they are. */
-public interface KeyValueIterator<K, V> extends Iterator<KeyValue<K, V>>, AutoCloseable {
-    /** The key that {@link #next} is going to answer; it stays where it is. */
+/**
+ * Iterates over entries of a store. It must be closed, and is not thread-safe. It may or may not see concurrent
+ * changes.
+ */
+public interface KeyValueIterator<K, V> extends Iterator<KeyValue<K, V>>, Closeable {
+
+    /** Returns the key of the next entry without advancing. Throws a {@code NoSuchElementException} at the end. */
     K peekNextKey();
 
+    /** Releases the resources of the iterator. */
     @Override
     void close();
 }

@@ -5,18 +5,19 @@ import io.splashdam.streams.processor.StateStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Values by key, for processors. Owned by the task's thread; what is written is committed with the outputs. */
+/** Stores values by key. Must be used by the task's thread only. Changes are committed together with the outputs. */
 public interface KeyValueStore<K, V> extends StateStore, ReadOnlyKeyValueStore<K, V> {
-    /** @param value null deletes */
+    /** Sets the value of a key. Null deletes it. */
     void put(K key, @Nullable V value);
 
-    /** Puts where there is no value yet; answers the value that was there. */
+    /** Sets the value of a key that has none. Returns the previous value, or null. */
     @Nullable
     V putIfAbsent(K key, V value);
 
+    /** Sets the values of several keys, which must not be null. */
     void putAll(List<KeyValue<K, V>> entries);
 
-    /** Answers the value that was there. */
+    /** Deletes a key. Returns the previous value, or null. */
     @Nullable
     V delete(K key);
 }

@@ -1,17 +1,7 @@
 package io.splashdam.streams.state;
 
 /**
- * As what a store is asked: see {@link QueryableStoreTypes}.
- *
- * @param <T> what the caller gets
+ * Specifies the interface through which a store is queried. Only the types of {@link QueryableStoreTypes} are
+ * supported.
  */
-public record QueryableStoreType<T>(Kind kind) {
-    /** The views that there are. */
-    public enum Kind {
-        KEY_VALUE,
-        TIMESTAMPED_KEY_VALUE,
-        WINDOW,
-        TIMESTAMPED_WINDOW,
-        SESSION
-    }
-}
+public interface QueryableStoreType<T> {}

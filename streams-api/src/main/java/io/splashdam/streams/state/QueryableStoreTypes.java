@@ -1,28 +1,36 @@
 package io.splashdam.streams.state;
 
-/** As what stores of a running application can be asked: {@code StoreQueryParameters.fromNameAndType("counts", QueryableStoreTypes.keyValueStore())}. */
+import io.splashdam.engine.stores.StoreView;
+
+/**
+ * Creates the types for queries: {@code StoreQueryParameters.fromNameAndType("counts",
+ * QueryableStoreTypes.keyValueStore())}.
+ */
 public final class QueryableStoreTypes {
     private QueryableStoreTypes() {}
 
+    /** Returns the type of a key-value store. */
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, V>> keyValueStore() {
-        return new QueryableStoreType<>(QueryableStoreType.Kind.KEY_VALUE);
+        return new StoreView<>(StoreView.Kind.KEY_VALUE);
     }
 
-    /** Values with the time of their last update. */
+    /** Returns the type of a key-value store, with the timestamps of the values. */
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> timestampedKeyValueStore() {
-        return new QueryableStoreType<>(QueryableStoreType.Kind.TIMESTAMPED_KEY_VALUE);
+        return new StoreView<>(StoreView.Kind.TIMESTAMPED_KEY_VALUE);
     }
 
+    /** Returns the type of a window store. */
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, V>> windowStore() {
-        return new QueryableStoreType<>(QueryableStoreType.Kind.WINDOW);
+        return new StoreView<>(StoreView.Kind.WINDOW);
     }
 
-    /** Values with the time of their last update. */
+    /** Returns the type of a window store, with the timestamps of the values. */
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> timestampedWindowStore() {
-        return new QueryableStoreType<>(QueryableStoreType.Kind.TIMESTAMPED_WINDOW);
+        return new StoreView<>(StoreView.Kind.TIMESTAMPED_WINDOW);
     }
 
+    /** Returns the type of a session store. */
     public static <K, V> QueryableStoreType<ReadOnlySessionStore<K, V>> sessionStore() {
-        return new QueryableStoreType<>(QueryableStoreType.Kind.SESSION);
+        return new StoreView<>(StoreView.Kind.SESSION);
     }
 }

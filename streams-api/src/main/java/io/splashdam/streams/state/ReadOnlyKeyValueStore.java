@@ -1,34 +1,30 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.state.serde.Serializer;
 import io.splashdam.streams.KeyValue;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table as it is now, asked from outside. Any thread; each answer is that of one moment.
- *
- * <pre>{@code
- * ReadOnlyKeyValueStore<String, Long> counts = app.store("counts");
- * Long seen = counts.get("word");
- * }</pre>
+ * Reads a key-value store. Iterators return the entries of each partition in the order of the bytes of their keys.
+ * The view of a running application may be used by any thread, and that of a processor only by its task's thread.
  */
 public interface ReadOnlyKeyValueStore<K, V> {
-    /** The value of {@code key}, or null. */
+    /** Returns the value of a key, or null. */
     @Nullable
     V get(K key);
 
-    /** Entries from {@code from} to {@code to}, both included, in the order of the keys' bytes within each partition; null leaves a side open. */
+    /** Returns the entries between two keys, both inclusive. Null means no bound. */
     KeyValueIterator<K, V> range(@Nullable K from, @Nullable K to);
 
-    /** The same from the last to the first. */
+    /** Returns the entries between two keys in descending order. */
     KeyValueIterator<K, V> reverseRange(@Nullable K from, @Nullable K to);
 
-    /** All entries, in the order of the keys' bytes within each partition. */
+    /** Returns all entries. */
     KeyValueIterator<K, V> all();
 
-    /** Hands over all entries, as {@link #all} has them: {@code counts.forEach((word, count) -> …)}. */
+    /** Calls an action for all entries. Kafka Streams does not have this method. */
     default void forEach(BiConsumer<? super K, ? super V> action) {
         try (KeyValueIterator<K, V> entries = all()) {
             while (entries.hasNext()) {
@@ -38,12 +34,12 @@ public interface ReadOnlyKeyValueStore<K, V> {
         }
     }
 
-    /** The same from the last to the first. */
+    /** Returns all entries in descending order. */
     KeyValueIterator<K, V> reverseAll();
 
-    /** Entries whose keys' bytes begin with those of {@code prefix}: {@code store.prefixScan("user-7/", new StringSerializer())}. */
+    /** Returns the entries whose keys begin with the bytes of a prefix. */
     <PS extends Serializer<P>, P> KeyValueIterator<K, V> prefixScan(P prefix, PS prefixKeySerializer);
 
-    /** How many entries there are here; of more than some thousands, about how many. */
+    /** Returns the number of entries in this instance. It is an estimate if there are more than a few thousand. */
     long approximateNumEntries();
 }

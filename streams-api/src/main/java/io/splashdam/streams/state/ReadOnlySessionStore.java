@@ -5,61 +5,67 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by key and session, asked from outside: {@code app.sessionStore("visits").fetch("user")}. What ended before the store's
- * retention is not found. Times are milliseconds since 1970.
+ * Reads a session store. Sessions older than its retention are not found. Numbers are milliseconds since 1970. Ranges
+ * of keys include both ends, and null means no bound. The view of a running application may be used by any thread,
+ * and that of a processor only by its task's thread.
  */
 public interface ReadOnlySessionStore<K, V> {
-    /** A key's sessions, by end and start. */
+    /** Returns the sessions of a key in the order of their ends and starts. */
     KeyValueIterator<Windowed<K>, V> fetch(K key);
 
-    /** The sessions of keys between two, both included; null leaves a side open. Older segments of time first. */
+    /** Returns the sessions of a range of keys. Older segments come first. */
     KeyValueIterator<Windowed<K>, V> fetch(@Nullable K keyFrom, @Nullable K keyTo);
 
-    /** The value of exactly this session, or null. */
+    /** Returns the value of the session with exactly this start and end, or null. */
     @Nullable
     V fetchSession(K key, long sessionStartMs, long sessionEndMs);
 
-    /** A key's sessions that end at {@code earliestEndMs} or later and start at {@code latestStartMs} or earlier. */
+    /** Returns the sessions of a key that end at the first time or later, and start at the second time or earlier. */
     KeyValueIterator<Windowed<K>, V> findSessions(K key, long earliestEndMs, long latestStartMs);
 
-    /** The same of keys between two, both included; null leaves a side open. */
+    /** Returns the sessions of a range of keys that overlap an interval. */
     KeyValueIterator<Windowed<K>, V> findSessions(
             @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs);
 
-    /** As {@link #fetch(Object)}, the latest first. */
+    /** Returns the sessions of a key, the latest first. */
     default KeyValueIterator<Windowed<K>, V> backwardFetch(K key) {
         return backwardFindSessions(key, 0, Long.MAX_VALUE);
     }
 
-    /** As {@link #fetch(Object, Object)}, from the last to the first. */
+    /** Returns the sessions of a range of keys in descending order. */
     default KeyValueIterator<Windowed<K>, V> backwardFetch(@Nullable K keyFrom, @Nullable K keyTo) {
         return backwardFindSessions(keyFrom, keyTo, 0, Long.MAX_VALUE);
     }
 
-    /** As {@link #findSessions(Object, long, long)}, the latest first. */
+    /** Returns the sessions of a key that overlap an interval, the latest first. */
     KeyValueIterator<Windowed<K>, V> backwardFindSessions(K key, long earliestEndMs, long latestStartMs);
 
-    /** As {@link #findSessions(Object, Object, long, long)}, from the last to the first. */
+    /** Returns the sessions of a range of keys that overlap an interval, in descending order. */
     KeyValueIterator<Windowed<K>, V> backwardFindSessions(
             @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs);
 
+    /** Returns the value of the session with exactly this start and end, or null. */
     default @Nullable V fetchSession(K key, Instant sessionStart, Instant sessionEnd) {
         return fetchSession(key, sessionStart.toEpochMilli(), sessionEnd.toEpochMilli());
     }
 
+    /** Returns the sessions of a key that end at the first time or later, and start at the second time or earlier. */
     default KeyValueIterator<Windowed<K>, V> findSessions(K key, Instant earliestEnd, Instant latestStart) {
         return findSessions(key, earliestEnd.toEpochMilli(), latestStart.toEpochMilli());
     }
 
+    /** Returns the sessions of a range of keys that overlap an interval. */
     default KeyValueIterator<Windowed<K>, V> findSessions(
             @Nullable K keyFrom, @Nullable K keyTo, Instant earliestEnd, Instant latestStart) {
         return findSessions(keyFrom, keyTo, earliestEnd.toEpochMilli(), latestStart.toEpochMilli());
     }
 
+    /** Returns the sessions of a key that overlap an interval, the latest first. */
     default KeyValueIterator<Windowed<K>, V> backwardFindSessions(K key, Instant earliestEnd, Instant latestStart) {
         return backwardFindSessions(key, earliestEnd.toEpochMilli(), latestStart.toEpochMilli());
     }
 
+    /** Returns the sessions of a range of keys that overlap an interval, in descending order. */
     default KeyValueIterator<Windowed<K>, V> backwardFindSessions(
             @Nullable K keyFrom, @Nullable K keyTo, Instant earliestEnd, Instant latestStart) {
         return backwardFindSessions(keyFrom, keyTo, earliestEnd.toEpochMilli(), latestStart.toEpochMilli());

@@ -4,24 +4,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by key and time, asked from outside.
- *
- * <pre>{@code
- * ReadOnlyVersionedKeyValueStore<String, Double> prices = app.versionedStore("prices");
- * VersionedRecord<Double> then = prices.get("apple", yesterdayMs);
- * }</pre>
- *
- * Times are milliseconds since 1970. What ended before the store's history retention is not found.
+ * Reads a versioned store. Versions that ended before its history retention are not found. Times are milliseconds
+ * since 1970. Kafka Streams does not have this interface. The view of a running application may be used by any
+ * thread, and that of a processor only by its task's thread.
  */
 public interface ReadOnlyVersionedKeyValueStore<K, V> {
-    /** The latest version, or null. */
+    /** Returns the latest version, or null. */
     @Nullable
     VersionedRecord<V> get(K key);
 
-    /** The version that was valid at that time, or null. */
+    /** Returns the version that was valid at a time, or null. */
     @Nullable
     VersionedRecord<V> get(K key, long asOfTimestamp);
 
-    /** The versions that were valid at some time from one to the other, both included, by time. */
+    /** Returns the versions that were valid in an interval, both ends inclusive, in the order of time. */
     List<VersionedRecord<V>> versions(K key, long fromTimestamp, long toTimestamp);
 }

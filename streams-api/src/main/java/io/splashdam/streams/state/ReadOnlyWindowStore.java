@@ -5,42 +5,40 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by key and window, asked from outside.
- *
- * <pre>{@code
- * ReadOnlyWindowStore<String, Long> counts = app.windowStore("counts");
- * try (WindowStoreIterator<Long> hour = counts.fetch("page", now.minus(1, HOURS), now)) { … }
- * }</pre>
- *
- * What is older than the store's retention is not found. Times are starts of windows, both ends included.
+ * Reads a window store. Windows older than its retention are not found. Times select the starts of windows, both
+ * inclusive; numbers are milliseconds since 1970. The view of a running application may be used by any thread, and
+ * that of a processor only by its task's thread.
  */
 public interface ReadOnlyWindowStore<K, V> {
-    /** The value of the window of {@code key} that starts at {@code timeMs}, or null. */
+    /** Returns the value of the window that starts at this time, or null. */
     @Nullable
     V fetch(K key, long timeMs);
 
-    /** A key's windows, by start. */
+    /** Returns the windows of a key in the order of their starts. */
     WindowStoreIterator<V> fetch(K key, Instant timeFrom, Instant timeTo);
 
-    /** The same, the latest first. */
+    /** Returns the windows of a key, the latest first. */
     WindowStoreIterator<V> backwardFetch(K key, Instant timeFrom, Instant timeTo);
 
-    /** The windows of keys between two, both included; null leaves a side open. Older segments of time first. */
+    /**
+     * Returns the windows of the keys between two keys, both inclusive. Null means no bound. Older segments come
+     * first.
+     */
     KeyValueIterator<Windowed<K>, V> fetch(@Nullable K keyFrom, @Nullable K keyTo, Instant timeFrom, Instant timeTo);
 
-    /** The same from the last to the first. */
+    /** Returns the windows of the keys between two keys in descending order. */
     KeyValueIterator<Windowed<K>, V> backwardFetch(
             @Nullable K keyFrom, @Nullable K keyTo, Instant timeFrom, Instant timeTo);
 
-    /** Every key's windows. */
+    /** Returns the windows of all keys. */
     KeyValueIterator<Windowed<K>, V> fetchAll(Instant timeFrom, Instant timeTo);
 
-    /** The same from the last to the first. */
+    /** Returns the windows of all keys in descending order. */
     KeyValueIterator<Windowed<K>, V> backwardFetchAll(Instant timeFrom, Instant timeTo);
 
-    /** All there is. */
+    /** Returns all windows. */
     KeyValueIterator<Windowed<K>, V> all();
 
-    /** The same from the last to the first. */
+    /** Returns all windows in descending order. */
     KeyValueIterator<Windowed<K>, V> backwardAll();
 }

@@ -1,13 +1,13 @@
 package io.splashdam.streams.state;
 
-import java.time.Duration;
+import org.apache.kafka.common.utils.Bytes;
 
-/** The name of a store of sessions, and how long it keeps them. */
-public record SessionBytesStoreSupplier(String name, Duration retention) implements StoreSupplier {
-    public SessionBytesStoreSupplier {
-        if (retention.isNegative()) {
-            throw new IllegalArgumentException(
-                    "Expected no negative retention for store " + name + ", but found " + retention);
-        }
-    }
+/** Describes a session store. */
+public interface SessionBytesStoreSupplier extends StoreSupplier<SessionStore<Bytes, byte[]>> {
+
+    /** Returns the length of a segment in milliseconds. */
+    long segmentIntervalMs();
+
+    /** Returns how long entries are kept, in milliseconds of stream time. */
+    long retentionPeriod();
 }

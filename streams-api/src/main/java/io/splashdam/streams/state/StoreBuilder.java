@@ -1,94 +1,46 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.processor.StateStore;
 import java.time.Duration;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A store, as a topology is to have it; made by {@link Stores}. Immutable.
+ * Specifies a state store for processors. Only the builders that {@link Stores} creates are supported.
  *
- * @param <S> the view that processors get of it
- * @param keySerde null: the application's default
- * @param windowSizeMs of a store of windows
+ * <p>Not thread-safe. The methods that begin with {@code with} change this object and return it.
  */
-public record StoreBuilder<S extends StateStore>(
-        StoreSpec spec,
-        @Nullable Serde<?> keySerde,
-        @Nullable Serde<?> valueSerde,
-        long windowSizeMs) {
-    public StoreBuilder(StoreSpec spec, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
-        this(spec, keySerde, valueSerde, 0);
-    }
-
-    public String name() {
-        return spec.name();
-    }
-
-    /** Without a changelog the store begins empty where its files are gone or older than the committed offsets. */
-    public StoreBuilder<S> withLoggingDisabled() {
-        return new StoreBuilder<>(spec.withLogging(false), keySerde, valueSerde, windowSizeMs);
-    }
-
-    /** @param config of the changelog, by Kafka's names of topic settings */
-    public StoreBuilder<S> withLoggingEnabled(Map<String, String> config) {
-        return new StoreBuilder<>(
-                spec.withLogging(true).withChangelogConfig(config), keySerde, valueSerde, windowSizeMs);
-    }
-
-    public boolean loggingEnabled() {
-        return spec.isLogged();
-    }
-
-    public Map<String, String> logConfig() {
-        return spec.changelogConfig();
-    }
+public interface StoreBuilder<T extends StateStore> {
 
     /**
-     * Ends entries that have not been put for {@code ttl}, by their timestamps and event time: the processor finds them no more, and they
-     * leave the store with the next commit: {@code Stores.timestampedKeyValueStoreBuilder(…).withTtl(Duration.ofHours(1))}.
-     *
-     * @throws IllegalArgumentException for a store whose entries have no timestamps, or end by a retention
+     * Has no effect, because changes always stay on the heap until the commit. Throws an {@link
+     * IllegalStateException} for a versioned store.
      */
-    public StoreBuilder<S> withTtl(Duration ttl) {
-        if (ttl.toMillis() < 1) {
-            throw new IllegalArgumentException("Expected a time to live of at least 1 ms, but found " + ttl);
-        }
-        if (spec.shape().kind() != StoreShape.Kind.KEY_VALUE) {
-            throw new IllegalArgumentException(
-                    "The entries of store " + spec.name() + " end by its retention; leave withTtl out");
-        }
-        if (spec.layout() != ValueLayout.TIMESTAMPED) {
-            throw new IllegalArgumentException("The entries of store " + spec.name()
-                    + " have no timestamps to count from; make it with Stores.timestampedKeyValueStoreBuilder");
-        }
-        return new StoreBuilder<>(
-                new StoreSpec(
-                        spec.name(),
-                        spec.layout(),
-                        spec.isLogged(),
-                        StoreShape.expiring(ttl.toMillis()),
-                        spec.changelogConfig()),
-                keySerde,
-                valueSerde,
-                windowSizeMs);
+    StoreBuilder<T> withCachingEnabled();
+
+    /** Has no effect, because changes always stay on the heap until the commit. */
+    StoreBuilder<T> withCachingDisabled();
+
+    /** Gives the store a changelog with these topic settings. A store has a changelog by default. */
+    StoreBuilder<T> withLoggingEnabled(Map<String, String> config);
+
+    /** Disables the changelog. The store is empty if its files are lost or older than the committed offsets. */
+    StoreBuilder<T> withLoggingDisabled();
+
+    /**
+     * Deletes entries that have not been updated for {@code ttl} of event time. Throws an {@link
+     * IllegalArgumentException} unless this is a timestamped key-value store. Kafka Streams does not have this
+     * method.
+     */
+    default StoreBuilder<T> withTtl(Duration ttl) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support a time to live");
     }
 
-    /** Writes lie on the heap until the commit anyway; refused for versioned stores, as in Kafka Streams. */
-    public StoreBuilder<S> withCachingEnabled() {
-        if (spec.shape().kind() == StoreShape.Kind.VERSIONED) {
-            throw new IllegalStateException(
-                    "Versioned stores do not support caching; leave withCachingEnabled out for " + spec.name());
-        }
-        return this;
-    }
+    /** Returns the topic settings of the changelog. */
+    Map<String, String> logConfig();
 
-    /** Writes lie on the heap until the commit anyway. */
-    public StoreBuilder<S> withCachingDisabled() {
-        return this;
-    }
+    /** Returns true if the store has a changelog. */
+    boolean loggingEnabled();
+
+    /** Returns the name of the store. */
+    String name();
 }

@@ -1,114 +1,132 @@
 package io.splashdam.streams.state;
 
+import io.splashdam.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.engine.stores.BuiltInSuppliers;
+import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.streams.processor.StateStore;
 import java.time.Duration;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes stores for processors.
+ * Creates state stores: {@code Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("seen"), Serdes.String(),
+ * Serdes.Long())}.
  *
- * <pre>{@code
- * builder.addStateStore(Stores.keyValueStoreBuilder(
- *         Stores.persistentKeyValueStore("seen"), Serdes.String(), Serdes.Long()));
- * }</pre>
- *
- * Where stores rest, on disk or in memory, is one setting of the application ({@code default.dsl.store}); both words are accepted.
+ * <p>The setting {@code default.dsl.store} determines whether all stores of an application are on disk or on the
+ * heap. The methods for persistent and in-memory stores therefore have the same effect. A null serde means the
+ * application's default. A negative duration causes an {@link IllegalArgumentException}.
  */
 public final class Stores {
     private Stores() {}
 
+    /** Describes a key-value store. */
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
-        return new KeyValueBytesStoreSupplier(name, ValueLayout.PLAIN);
+        return new BuiltInSuppliers.KeyValues(name);
     }
 
-    public static KeyValueBytesStoreSupplier inMemoryKeyValueStore(String name) {
-        return new KeyValueBytesStoreSupplier(name, ValueLayout.PLAIN);
-    }
-
+    /** Describes a key-value store. */
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStore(String name) {
-        return new KeyValueBytesStoreSupplier(name, ValueLayout.TIMESTAMPED);
+        return new BuiltInSuppliers.KeyValues(name);
     }
 
-    public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValueStoreBuilder(
-            KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return new StoreBuilder<>(new StoreSpec(supplier.name(), ValueLayout.PLAIN, true), keySerde, valueSerde);
+    /** Describes a key-value store. */
+    public static KeyValueBytesStoreSupplier inMemoryKeyValueStore(String name) {
+        return new BuiltInSuppliers.KeyValues(name);
     }
 
-    public static <K, V> StoreBuilder<TimestampedKeyValueStore<K, V>> timestampedKeyValueStoreBuilder(
-            KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return new StoreBuilder<>(new StoreSpec(supplier.name(), ValueLayout.TIMESTAMPED, true), keySerde, valueSerde);
-    }
-
-    /** A store of versions (KIP-889): {@code Stores.persistentVersionedKeyValueStore("prices", Duration.ofHours(1))}. */
+    /**
+     * Describes a versioned store (KIP-889), whose old versions are kept for {@code historyRetention} of stream time.
+     */
     public static VersionedBytesStoreSupplier persistentVersionedKeyValueStore(String name, Duration historyRetention) {
-        return new VersionedBytesStoreSupplier(name, historyRetention, null);
+        return new BuiltInSuppliers.Versioned(name, historyRetention.toMillis(), null);
     }
 
-    /** The same in segments of that length: shorter ones for keys that change often. */
+    /** Describes a versioned store with segments of this length. Shorter segments suit keys that change often. */
     public static VersionedBytesStoreSupplier persistentVersionedKeyValueStore(
             String name, Duration historyRetention, Duration segmentInterval) {
-        return new VersionedBytesStoreSupplier(name, historyRetention, segmentInterval);
+        return new BuiltInSuppliers.Versioned(name, historyRetention.toMillis(), segmentInterval);
     }
 
-    public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versionedKeyValueStoreBuilder(
-            VersionedBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return new StoreBuilder<>(
-                new StoreSpec(supplier.name(), ValueLayout.TIMESTAMPED, true, supplier.shape()), keySerde, valueSerde);
-    }
-
+    /** Describes a window store. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier persistentWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return new WindowBytesStoreSupplier(name, retention, windowSize, retainDuplicates);
+        return new BuiltInSuppliers.Windows(name, retention.toMillis(), windowSize.toMillis(), retainDuplicates);
     }
 
+    /** Describes a window store. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier persistentTimestampedWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return new WindowBytesStoreSupplier(name, retention, windowSize, retainDuplicates);
+        return new BuiltInSuppliers.Windows(name, retention.toMillis(), windowSize.toMillis(), retainDuplicates);
     }
 
+    /** Describes a window store. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier inMemoryWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return new WindowBytesStoreSupplier(name, retention, windowSize, retainDuplicates);
+        return new BuiltInSuppliers.Windows(name, retention.toMillis(), windowSize.toMillis(), retainDuplicates);
     }
 
+    /** Describes a session store. */
     public static SessionBytesStoreSupplier persistentSessionStore(String name, Duration retention) {
-        return new SessionBytesStoreSupplier(name, retention);
+        return new BuiltInSuppliers.Sessions(name, retention.toMillis());
     }
 
+    /** Describes a session store. */
     public static SessionBytesStoreSupplier inMemorySessionStore(String name, Duration retention) {
-        return new SessionBytesStoreSupplier(name, retention);
+        return new BuiltInSuppliers.Sessions(name, retention.toMillis());
     }
 
+    /** Returns the builder of a key-value store. */
+    public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValueStoreBuilder(
+            KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new BuiltInStoreBuilder<>(
+                supplier, ValueLayout.PLAIN, StoreShape.KEY_VALUE, new StoreSerdes(keySerde, valueSerde));
+    }
+
+    /** Returns the builder of a key-value store whose values have timestamps. */
+    public static <K, V> StoreBuilder<TimestampedKeyValueStore<K, V>> timestampedKeyValueStoreBuilder(
+            KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new BuiltInStoreBuilder<>(
+                supplier, ValueLayout.TIMESTAMPED, StoreShape.KEY_VALUE, new StoreSerdes(keySerde, valueSerde));
+    }
+
+    /** Returns the builder of a versioned store. */
+    public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versionedKeyValueStoreBuilder(
+            VersionedBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new BuiltInStoreBuilder<>(
+                supplier,
+                ValueLayout.TIMESTAMPED,
+                ((BuiltInSuppliers.Versioned) BuiltInSuppliers.checked(supplier)).shape(),
+                new StoreSerdes(keySerde, valueSerde));
+    }
+
+    /** Returns the builder of a window store. */
     public static <K, V> StoreBuilder<WindowStore<K, V>> windowStoreBuilder(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return windows(supplier, ValueLayout.PLAIN, keySerde, valueSerde);
+        return new BuiltInStoreBuilder<>(
+                supplier,
+                ValueLayout.PLAIN,
+                StoreShape.window(supplier.retentionPeriod(), supplier.retainDuplicates()),
+                new StoreSerdes(keySerde, valueSerde, supplier.windowSize()));
     }
 
+    /** Returns the builder of a window store whose values have timestamps. */
     public static <K, V> StoreBuilder<TimestampedWindowStore<K, V>> timestampedWindowStoreBuilder(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return windows(supplier, ValueLayout.TIMESTAMPED, keySerde, valueSerde);
+        return new BuiltInStoreBuilder<>(
+                supplier,
+                ValueLayout.TIMESTAMPED,
+                StoreShape.window(supplier.retentionPeriod(), supplier.retainDuplicates()),
+                new StoreSerdes(keySerde, valueSerde, supplier.windowSize()));
     }
 
-    private static <S extends StateStore> StoreBuilder<S> windows(
-            WindowBytesStoreSupplier supplier,
-            ValueLayout layout,
-            @Nullable Serde<?> keySerde,
-            @Nullable Serde<?> valueSerde) {
-        StoreShape shape = StoreShape.window(supplier.retention().toMillis(), supplier.retainDuplicates());
-        return new StoreBuilder<>(
-                new StoreSpec(supplier.name(), layout, true, shape),
-                keySerde,
-                valueSerde,
-                supplier.windowSize().toMillis());
-    }
-
+    /** Returns the builder of a session store. */
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessionStoreBuilder(
             SessionBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        StoreShape shape = StoreShape.session(supplier.retention().toMillis());
-        return new StoreBuilder<>(new StoreSpec(supplier.name(), ValueLayout.PLAIN, true, shape), keySerde, valueSerde);
+        return new BuiltInStoreBuilder<>(
+                supplier,
+                ValueLayout.PLAIN,
+                StoreShape.session(supplier.retentionPeriod()),
+                new StoreSerdes(keySerde, valueSerde));
     }
 }

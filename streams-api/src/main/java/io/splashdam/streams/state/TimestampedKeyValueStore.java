@@ -1,4 +1,4 @@
 package io.splashdam.streams.state;
 
-/** Values with their time by key: what tables lie in. */
+/** Stores values with their timestamps by key, as tables do. */
 public interface TimestampedKeyValueStore<K, V> extends KeyValueStore<K, ValueAndTimestamp<V>> {}

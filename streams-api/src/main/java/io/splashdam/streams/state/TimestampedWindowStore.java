@@ -1,4 +1,4 @@
 package io.splashdam.streams.state;
 
-/** Values with their time by key and window: what tables of windows lie in. */
+/** Stores values with their timestamps by key and window, as windowed tables do. */
 public interface TimestampedWindowStore<K, V> extends WindowStore<K, ValueAndTimestamp<V>> {}

@@ -5,26 +5,25 @@ import io.splashdam.streams.processor.StateStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by key and time, for processors (KIP-889). Owned by the task's thread; what is written is committed with the outputs.
- *
- * <p>What lies further behind the highest time put than the history retention is not put, and not found.
+ * Stores values by key and time (KIP-889). A version that is older than the latest timestamp by more than the history
+ * retention is not stored. Must be used by the task's thread only. Changes are committed together with the outputs.
  */
 public interface VersionedKeyValueStore<K, V> extends StateStore, ReadOnlyVersionedKeyValueStore<K, V> {
-    /** From {@link #put}: the version is the latest. */
+    /** The result of {@link #put} for the latest version. */
     long PUT_RETURN_CODE_VALID_TO_UNDEFINED = VersionedStore.VALID_TO_UNDEFINED;
 
-    /** From {@link #put}: the version was too old. */
+    /** The result of {@link #put} for a version that is too old to be stored. */
     long PUT_RETURN_CODE_NOT_PUT = VersionedStore.NOT_PUT;
 
     /**
-     * Puts a version that is valid from {@code timestamp} until the next one.
+     * Stores a version that is valid from {@code timestamp}, in milliseconds since 1970. Null means that the key has
+     * no value from then on.
      *
-     * @param value null: from then on the key has no value
-     * @return when the next version begins, or one of the codes
+     * @return the start of the next version, or one of the two codes
      */
     long put(K key, @Nullable V value, long timestamp);
 
-    /** As putting null; answers the version that was valid at that time. */
+    /** Stores null as a version. Returns the version that was valid at that time, or null. */
     @Nullable
     VersionedRecord<V> delete(K key, long timestamp);
 }

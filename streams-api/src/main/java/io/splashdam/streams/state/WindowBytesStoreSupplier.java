@@ -1,19 +1,19 @@
 package io.splashdam.streams.state;
 
-import java.time.Duration;
+import org.apache.kafka.common.utils.Bytes;
 
-/** The name of a store of windows, how long it keeps them, how long they are, and whether a window may have several values. */
-public record WindowBytesStoreSupplier(String name, Duration retention, Duration windowSize, boolean retainDuplicates)
-        implements StoreSupplier {
-    public WindowBytesStoreSupplier {
-        if (retention.isNegative() || windowSize.isNegative()) {
-            throw new IllegalArgumentException("Expected no negative retention or window size for store " + name
-                    + ", but found " + retention + " and " + windowSize);
-        }
-        if (windowSize.compareTo(retention) > 0) {
-            throw new IllegalArgumentException("The retention period of the window store " + name
-                    + " must be no smaller than its window size. Got size=[" + windowSize.toMillis()
-                    + "], retention=[" + retention.toMillis() + "]");
-        }
-    }
+/** Describes a window store. */
+public interface WindowBytesStoreSupplier extends StoreSupplier<WindowStore<Bytes, byte[]>> {
+
+    /** Returns the length of a segment in milliseconds. */
+    long segmentIntervalMs();
+
+    /** Returns how long entries are kept, in milliseconds of stream time. */
+    long retentionPeriod();
+
+    /** Returns the size of a window in milliseconds. */
+    long windowSize();
+
+    /** Returns true if a key may have several values in one window. */
+    boolean retainDuplicates();
 }

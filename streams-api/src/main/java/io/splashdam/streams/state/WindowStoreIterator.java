@@ -1,4 +1,6 @@
 package io.splashdam.streams.state;
 
-/** Walks one key's windows: the key of each entry is the window's start in milliseconds since 1970; close it. */
+/**
+ * Iterates over the windows of one key. The key of each entry is the start of its window in milliseconds since 1970.
+ */
 public interface WindowStoreIterator<V> extends KeyValueIterator<Long, V> {}

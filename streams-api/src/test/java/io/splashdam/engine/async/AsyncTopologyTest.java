@@ -3,11 +3,7 @@ package io.splashdam.engine.async;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.ProcessingFailure;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.AsyncFailure;
@@ -17,6 +13,7 @@ import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncCall;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.test.TestRecord;
@@ -28,6 +25,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ class AsyncTopologyTest {
 
     @Test
     void resultHasKeyTimeAndHeadersOfItsRecord() {
-        Header header = new Header("h", new byte[] {1});
+        Header header = new RecordHeader("h", new byte[] {1});
         try (TopologyTestDriver driver = driver(in.mapAsync((key, value, call) -> answer(value, call)))) {
             driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v", 42, List.of(header));
             TestRecord<String, String> record =
@@ -73,7 +74,7 @@ class AsyncTopologyTest {
 
             assertThat(record.key()).isEqualTo("k");
             assertThat(record.value()).isEqualTo("v!");
-            assertThat(record.timestampMs()).isEqualTo(42);
+            assertThat(record.timestamp()).isEqualTo(42);
             assertThat(record.headers()).extracting(Header::key).containsExactly("h");
         }
         assertThat(calls).hasSize(1);
@@ -246,7 +247,7 @@ class AsyncTopologyTest {
                     driver.createOutputTopic("dead", STRING, STRING).readRecord();
             assertThat(letter.key()).isEqualTo("b");
             assertThat(letter.value()).isEqualTo("bad");
-            Map<String, String> told = letter.headers().toList().stream()
+            Map<String, String> told = List.of(letter.headers().toArray()).stream()
                     .collect(Collectors.toMap(
                             Header::key, header -> new String(header.value(), StandardCharsets.UTF_8)));
             assertThat(told)

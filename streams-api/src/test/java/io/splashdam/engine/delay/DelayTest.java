@@ -2,22 +2,23 @@ package io.splashdam.engine.delay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.operator.Header;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TestOutputTopic;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.test.TestRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code delay} and {@code delayUntil} with a manual clock. */
@@ -60,7 +61,7 @@ class DelayTest {
 
     @Test
     void aRecordIsAsItWasWhenItGoesOn() {
-        List<Header> headers = List.of(new Header("h", new byte[] {1}), new Header("h", null));
+        List<Header> headers = List.of(new RecordHeader("h", new byte[] {1}), new RecordHeader("h", null));
         try (TopologyTestDriver driver =
                 driver(in.delayUntil((key, value) -> key == null ? null : Instant.ofEpochMilli(100_005)))) {
             TestInputTopic<String, String> topic = driver.createInputTopic("in", STRING, STRING);
@@ -73,10 +74,10 @@ class DelayTest {
             TestRecord<String, String> record = out.readRecord();
             assertThat(record.key()).isEqualTo("a");
             assertThat(record.value()).isNull();
-            assertThat(record.timestampMs()).isEqualTo(7);
+            assertThat(record.timestamp()).isEqualTo(7);
             assertThat(record.headers()).extracting(Header::key).containsExactly("h", "h");
-            assertThat(record.headers().toList().get(0).value()).containsExactly(1);
-            assertThat(record.headers().toList().get(1).value()).isNull();
+            assertThat(List.of(record.headers().toArray()).get(0).value()).containsExactly(1);
+            assertThat(List.of(record.headers().toArray()).get(1).value()).isNull();
         }
     }
 

@@ -3,12 +3,7 @@ package io.splashdam.engine.delay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.dsl.RetriedKStream;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.ProcessingFailure;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TestOutputTopic;
@@ -22,7 +17,9 @@ import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.RetriedKStream;
 import io.splashdam.streams.kstream.Retry;
 import io.splashdam.streams.test.TestRecord;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code retry} with a manual clock. */
@@ -84,7 +84,7 @@ class RetryTest {
             driver.advanceWallClockTime(Duration.ofMillis(1));
             TestRecord<String, String> last = out.readRecord();
             assertThat(last.value()).isEqualTo("charged at 3");
-            assertThat(last.timestampMs()).isEqualTo(42);
+            assertThat(last.timestamp()).isEqualTo(42);
             assertThat(text(last.headers()))
                     .containsEntry(Attempts.ATTEMPT, "3")
                     .containsEntry(Attempts.REASON, "java.lang.IllegalStateException: the bank is closed")
@@ -106,7 +106,7 @@ class RetryTest {
             TestRecord<String, String> letter = dead.readRecord();
             assertThat(letter.key()).isEqualTo("a");
             assertThat(letter.value()).isEqualTo("4");
-            assertThat(letter.timestampMs()).isEqualTo(42);
+            assertThat(letter.timestamp()).isEqualTo(42);
             assertThat(text(letter.headers()))
                     .containsEntry(Attempts.ATTEMPT, "3")
                     .containsEntry(DeadLetter.MESSAGE, "the bank is closed")

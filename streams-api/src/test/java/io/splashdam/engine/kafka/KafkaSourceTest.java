@@ -61,7 +61,7 @@ class KafkaSourceTest {
             ClientSettings settings = ClientSettings.of(splashdam.listen(0), Map.of());
             try (KafkaSource source = new KafkaSource(settings, IsolationLevel.READ_COMMITTED, InstantSource.system()) {
                 @Override
-                KafkaConsumer<ByteBuffer, ByteBuffer> create() {
+                KafkaConsumer<Object, Object> create() {
                     return new KafkaConsumer<>(settings.mainConsumer(isolation)) {
                         @Override
                         public Map<org.apache.kafka.common.TopicPartition, Long> beginningOffsets(

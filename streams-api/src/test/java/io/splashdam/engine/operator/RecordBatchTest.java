@@ -2,7 +2,7 @@ package io.splashdam.engine.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.serde.Serdes;
+import io.splashdam.engine.serde.StandardCodecs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +19,8 @@ class RecordBatchTest {
         RecordBatch batch = new RecordBatch();
         for (int round = 0; round < 20; round++) {
             batch.clear();
-            batch.keys().serde(Serdes.String());
-            batch.values().serde(Serdes.String());
+            batch.keys().serde(StandardCodecs.STRING);
+            batch.values().serde(StandardCodecs.STRING);
             List<String> keys = new ArrayList<>();
             List<String> values = new ArrayList<>();
             int rows = random.nextInt(500);

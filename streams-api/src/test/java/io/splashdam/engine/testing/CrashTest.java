@@ -16,7 +16,6 @@ import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.delay.Attempts;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.Engine;
 import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.SourceBatch;
@@ -13,8 +12,6 @@ import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
@@ -32,6 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 /** Records that wait for another attempt, and then for their time, in a task that commits and crashes at any time: each goes on once. */

@@ -2,18 +2,15 @@ package io.splashdam.engine.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.engine.dsl.KGroupedStream;
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.LateRecords;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.StreamJoined;
@@ -24,6 +21,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 /** What no window takes any more goes to a stream of its own. */
@@ -44,14 +45,14 @@ class LateRecordsTest {
             TestInputTopic<String, String> in = driver.createInputTopic("in", STRING, STRING);
             in.pipeInput("k", "first", 100);
             for (long timeMs : timesMs) {
-                in.pipeInput("k", "v" + timeMs, timeMs, List.of(new Header("mine", new byte[] {1})));
+                in.pipeInput("k", "v" + timeMs, timeMs, List.of(new RecordHeader("mine", new byte[] {1})));
             }
             return driver.createOutputTopic("late", STRING, STRING).readRecordsToList();
         }
     }
 
     private static Map<String, String> headers(TestRecord<String, String> record) {
-        return record.headers().toList().stream()
+        return List.of(record.headers().toArray()).stream()
                 .filter(header -> header.key().startsWith("splashdam"))
                 .collect(Collectors.toMap(Header::key, header -> new String(header.value(), StandardCharsets.UTF_8)));
     }
@@ -66,8 +67,8 @@ class LateRecordsTest {
         assertThat(late).hasSize(1);
         assertThat(late.get(0).key()).isEqualTo("k");
         assertThat(late.get(0).value()).isEqualTo("v84");
-        assertThat(late.get(0).timestampMs()).isEqualTo(84);
-        assertThat(late.get(0).headers().toList().get(0).key()).isEqualTo("mine");
+        assertThat(late.get(0).timestamp()).isEqualTo(84);
+        assertThat(late.get(0).headers().toArray()[0].key()).isEqualTo("mine");
         assertThat(headers(late.get(0)))
                 .isEqualTo(Map.of(
                         LateRecords.WINDOW_START, "80",

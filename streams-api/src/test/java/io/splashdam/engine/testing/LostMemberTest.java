@@ -20,7 +20,6 @@ import io.splashdam.engine.runtime.TaskPlan;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
@@ -28,6 +27,7 @@ import io.splashdam.streams.kstream.Produced;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Set;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

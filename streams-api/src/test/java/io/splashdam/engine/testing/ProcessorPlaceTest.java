@@ -2,8 +2,6 @@ package io.splashdam.engine.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -16,6 +14,8 @@ import io.splashdam.streams.processor.api.Record;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 /** What a processor is told of where it is. */

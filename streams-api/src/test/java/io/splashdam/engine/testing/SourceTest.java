@@ -3,7 +3,6 @@ package io.splashdam.engine.testing;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.engine.runtime.ProcessingFailure;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
@@ -12,6 +11,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.UsePartitionTimeOnInvalidTimestamp;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -3,11 +3,7 @@ package io.splashdam.engine.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.engine.dsl.KStream;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.ProcessingFailure;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
@@ -16,6 +12,7 @@ import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.test.TestRecord;
@@ -23,6 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
 class TopologyTestDriverTest {
@@ -90,7 +91,7 @@ class TopologyTestDriverTest {
                     .containsExactlyInAnyOrder(KeyValue.pair("a", 2L), KeyValue.pair("b", 1L));
             lines.pipeInput(null, "a c", 3);
             TestRecord<String, Long> first = counts.readRecord();
-            assertThat(first.timestampMs()).isEqualTo(first.key().equals("a") ? 5 : 3);
+            assertThat(first.timestamp()).isEqualTo(first.key().equals("a") ? 5 : 3);
             assertThat(driver.<String, Long>getKeyValueStore("counts").get("a")).isEqualTo(3L);
             assertThat(driver.<String, Long>getKeyValueStore("counts").get("zzz"))
                     .isNull();
@@ -171,7 +172,7 @@ class TopologyTestDriverTest {
                 .flatMapValues(value -> List.of(value, value))
                 .to("out", Produced.with(STRING, STRING));
         try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
-            Header header = new Header("h", "v".getBytes(StandardCharsets.UTF_8));
+            Header header = new RecordHeader("h", "v".getBytes(StandardCharsets.UTF_8));
             driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v", 1, List.of(header));
             driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v", 1);
             TestOutputTopic<String, String> out = driver.createOutputTopic("out", STRING, STRING);

@@ -3,9 +3,6 @@ package io.splashdam.engine.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.engine.dsl.KTable;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
@@ -14,12 +11,14 @@ import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
@@ -29,6 +28,8 @@ import io.splashdam.streams.state.ValueAndTimestamp;
 import io.splashdam.streams.test.TestRecord;
 import java.time.Duration;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,7 +57,7 @@ class TtlTest {
     void anAggregateBeginsAnewWhenItHasNotBeenUpdatedForThatLong(long cacheBytes) {
         builder.stream("in", Consumed.with(STRING, STRING))
                 .groupByKey()
-                .count(Materialized.<String, Long, Object>as("counts").withTtl(TTL))
+                .count(Materialized.<String, Long, StateStore>as("counts").withTtl(TTL))
                 .toStream()
                 .to("out", Produced.with(STRING, Serdes.Long()));
         try (TopologyTestDriver driver = driver(cacheBytes)) {
@@ -171,7 +172,7 @@ class TtlTest {
                             KeyValue.pair("a", null));
             in.pipeInput("c", "over when it comes", 20);
             assertThat(out.readRecordsToList())
-                    .extracting(TestRecord::value, TestRecord::timestampMs)
+                    .extracting(TestRecord::value, TestRecord::timestamp)
                     .containsExactly(
                             org.assertj.core.api.Assertions.tuple("over when it comes", 20L),
                             org.assertj.core.api.Assertions.tuple(null, 120L));
@@ -220,7 +221,7 @@ class TtlTest {
             if (seen.get(record.key()) == null) {
                 context.forward(record);
             }
-            seen.put(record.key(), new ValueAndTimestamp<>(record.value(), record.timestamp()));
+            seen.put(record.key(), ValueAndTimestamp.makeAllowNullable(record.value(), record.timestamp()));
         }
     }
 
@@ -263,7 +264,7 @@ class TtlTest {
 
         @Override
         public String transform(String key, String value) {
-            seen.put(key, new ValueAndTimestamp<>(value, 0));
+            seen.put(key, ValueAndTimestamp.makeAllowNullable(value, 0));
             return value;
         }
 
@@ -279,7 +280,7 @@ class TtlTest {
         builder.table("in", Consumed.with(STRING, STRING))
                 .transformValues(
                         Noting::new,
-                        Materialized.<String, String, Object>as("made")
+                        Materialized.<String, String, StateStore>as("made")
                                 .withKeySerde(STRING)
                                 .withValueSerde(STRING)
                                 .withTtl(TTL),
@@ -352,10 +353,10 @@ class TtlTest {
 
     @Test
     void whatMakesNoSenseIsRefusedWithTheRemedy() {
-        Materialized<String, String, Object> ending =
-                Materialized.<String, String, Object>with(STRING, STRING).withTtl(TTL);
-        Materialized<String, Long, Object> counted =
-                Materialized.<String, Long, Object>as("counts").withTtl(TTL);
+        Materialized<String, String, StateStore> ending =
+                Materialized.<String, String, StateStore>with(STRING, STRING).withTtl(TTL);
+        Materialized<String, Long, StateStore> counted =
+                Materialized.<String, Long, StateStore>as("counts").withTtl(TTL);
         KTable<String, String> table = builder.table("table", Consumed.with(STRING, STRING));
         var grouped = builder.stream("in", Consumed.with(STRING, STRING)).groupByKey();
         for (var refused : List.<java.util.Map.Entry<Runnable, String>>of(

@@ -3,7 +3,6 @@ package io.splashdam.engine.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.dsl.KStream;
 import io.splashdam.engine.runtime.Engine;
 import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.SourceBatch;
@@ -12,15 +11,16 @@ import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -51,11 +52,11 @@ class TtlWalkTest {
         Duration ttl = Duration.ofMillis(TTL_MS);
         KStream<String, String> in = builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()));
         in.groupByKey()
-                .count(Materialized.<String, Long, Object>as("counts").withTtl(ttl))
+                .count(Materialized.<String, Long, StateStore>as("counts").withTtl(ttl))
                 .toStream()
                 .mapValues(count -> count == null ? null : "" + count)
                 .to("counted", Produced.with(Serdes.String(), Serdes.String()));
-        var rows = in.toTable(Materialized.<String, String, Object>as("rows")
+        var rows = in.toTable(Materialized.<String, String, StateStore>as("rows")
                 .withKeySerde(Serdes.String())
                 .withValueSerde(Serdes.String())
                 .withTtl(ttl));

@@ -1,7 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalClient;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Runs a broker and an application that counts records by key in one process, which {@link RestartLoad} kills and

@@ -12,7 +12,6 @@ import io.splashdam.embedded.TopicReader;
 import io.splashdam.embedded.TopicWriter;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalException;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,7 +164,8 @@ class EmbeddedNodeTest {
                 Embedded.on(node, Map.of("heartbeat.interval.ms", 100, "fetch.max.wait.ms", 20)));
         app.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
-            public void onRestoreStart(TopicPartition changelog, String store, long from, long to, String reason) {
+            public void onRestoreStart(
+                    org.apache.kafka.common.TopicPartition changelog, String store, long from, long to, String reason) {
                 if (!reason.isEmpty() && to > from) {
                     rebuilds.add(changelog + ": " + reason);
                 }

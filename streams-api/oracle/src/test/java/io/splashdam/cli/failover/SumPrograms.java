@@ -6,20 +6,20 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
 import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.dsl.KStream;
 import io.splashdam.engine.kafka.KafkaCluster;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Programs that add up lines of the form {@code KEY AMOUNT}. Each writes its sums to a topic with its own name. */
 final class SumPrograms {
@@ -67,10 +67,7 @@ final class SumPrograms {
     }
 
     private static AppConfig config(String id, Path state) {
-        return AppConfig.of(id)
-                .withStateDir(state)
-                .withCommitIntervalMs(300)
-                .withStateFlushIntervalMs(2_000);
+        return AppConfig.of(id).withStateDir(state).withCommitIntervalMs(300).withStateFlushIntervalMs(2_000);
     }
 
     /** A node with a pipeline that follows a file. The code is the same for a single node and all nodes of a cluster. */

@@ -1,7 +1,6 @@
 package io.splashdam.engine.testing;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.runtime.Engine;
 import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.Exchange;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**

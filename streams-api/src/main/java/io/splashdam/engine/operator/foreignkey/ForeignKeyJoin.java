@@ -1,8 +1,8 @@
 package io.splashdam.engine.operator.foreignkey;
 
 import io.splashdam.engine.operator.join.StreamStreamJoin;
-import io.splashdam.state.serde.Serde;
 import java.util.function.BiFunction;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**

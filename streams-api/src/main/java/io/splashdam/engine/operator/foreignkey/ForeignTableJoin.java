@@ -6,8 +6,8 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +19,8 @@ public final class ForeignTableJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final SubscriptionStore subscriptions;
-    private final Serde<?> keySerde;
-    private final Serde<?> foreignValueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> foreignValueSerde;
     private final ByteSink bytes = new ByteSink(256);
     private final RecordBatch out = new RecordBatch();
 
@@ -28,8 +28,8 @@ public final class ForeignTableJoin implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.subscriptions = new SubscriptionStore(context, join);
-        this.keySerde = context.keySerde(join.keySerde());
-        this.foreignValueSerde = context.valueSerde(join.foreignValueSerde());
+        this.keySerde = context.keyCodec(join.store(), join.keySerde());
+        this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
         clear();
     }
 

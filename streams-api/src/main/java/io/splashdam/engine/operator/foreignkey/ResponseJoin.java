@@ -7,8 +7,8 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableView;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +19,8 @@ public final class ResponseJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final TableView.Lookup table;
-    private final Serde<?> valueSerde;
-    private final Serde<?> foreignValueSerde;
+    private final Codec<?> valueSerde;
+    private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
     private final ByteSink bytes = new ByteSink(256);
     private final RecordBatch out = new RecordBatch();
@@ -29,8 +29,8 @@ public final class ResponseJoin implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.table = table.open(context);
-        this.valueSerde = context.valueSerde(join.valueSerde());
-        this.foreignValueSerde = context.valueSerde(join.foreignValueSerde());
+        this.valueSerde = context.valueCodec(join.store(), join.valueSerde());
+        this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
         this.join = join;
     }
 

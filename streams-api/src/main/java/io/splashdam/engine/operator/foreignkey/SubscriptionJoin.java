@@ -6,8 +6,8 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.TableView;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionJoin implements Operator {
     private final Output output;
     private final TableView.Lookup table;
-    private final Serde<?> keySerde;
-    private final Serde<?> foreignValueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> foreignValueSerde;
     private final ByteSink bytes = new ByteSink(256);
     private final RecordBatch out = new RecordBatch();
 
     private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
         this.table = table.open(context);
-        this.keySerde = context.keySerde(join.keySerde());
-        this.foreignValueSerde = context.valueSerde(join.foreignValueSerde());
+        this.keySerde = context.keyCodec(join.store(), join.keySerde());
+        this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
     }
 
     /** Returns a factory for the operator. {@code table} is the right table. */

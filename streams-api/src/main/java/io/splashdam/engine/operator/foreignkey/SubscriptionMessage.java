@@ -1,8 +1,8 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateException;
-import io.splashdam.state.serde.Serde;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ public record SubscriptionMessage(
     }
 
     /** Writes and reads subscriptions in the format of Kafka Streams. */
-    public enum MessageSerde implements Serde<SubscriptionMessage> {
+    public enum MessageSerde implements CodecSerde<SubscriptionMessage> {
         INSTANCE;
 
         @Override

@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public record SubscriptionResponse(@Nullable ValueHash hash, byte @Nullable [] f
     private static final byte VERSION = 0;
 
     /** Writes and reads responses in the format of Kafka Streams. */
-    public enum MessageSerde implements Serde<SubscriptionResponse> {
+    public enum MessageSerde implements CodecSerde<SubscriptionResponse> {
         INSTANCE;
 
         @Override

@@ -8,8 +8,8 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.foreignkey.SubscriptionMessage.Instruction;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.serde.Serde;
 import java.util.Arrays;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +22,9 @@ public final class SubscriptionSender implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final int partition;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
-    private final Serde<Object> foreignKeySerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final Codec<Object> foreignKeySerde;
     private final BiFunction<@Nullable Object, Object, @Nullable Object> extractor;
     private final boolean isLeft;
     private final ByteSink bytes = new ByteSink(256);
@@ -36,9 +36,9 @@ public final class SubscriptionSender implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.partition = context.partition();
-        this.keySerde = context.keySerde(join.keySerde());
-        this.valueSerde = context.valueSerde(join.valueSerde());
-        this.foreignKeySerde = (Serde<Object>) context.keySerde(join.foreignKeySerde());
+        this.keySerde = context.keyCodec(join.store(), join.keySerde());
+        this.valueSerde = context.valueCodec(join.store(), join.valueSerde());
+        this.foreignKeySerde = (Codec<Object>) context.keyCodec(join.store(), join.foreignKeySerde());
         this.extractor = join.extractor();
         this.isLeft = join.isLeft();
     }
@@ -121,7 +121,7 @@ public final class SubscriptionSender implements Operator {
         out.endRowLike(in, row);
     }
 
-    static @Nullable ValueHash hash(Column values, int row, Serde<?> serde, ByteSink bytes) {
+    static @Nullable ValueHash hash(Column values, int row, Codec<?> serde, ByteSink bytes) {
         if (values.get(row) == null) {
             return null;
         }

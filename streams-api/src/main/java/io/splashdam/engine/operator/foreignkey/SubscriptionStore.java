@@ -2,10 +2,10 @@ package io.splashdam.engine.operator.foreignkey;
 
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.serde.Serde;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,12 +23,12 @@ import java.util.List;
  */
 final class SubscriptionStore {
     private final KeyValueStore store;
-    private final Serde<?> foreignKeySerde;
+    private final Codec<?> foreignKeySerde;
     private final ByteSink bytes = new ByteSink(256);
 
     SubscriptionStore(OperatorContext context, ForeignKeyJoin join) {
         this.store = context.store(join.store());
-        this.foreignKeySerde = context.keySerde(join.foreignKeySerde());
+        this.foreignKeySerde = context.keyCodec(join.store(), join.foreignKeySerde());
     }
 
     private byte[] key(Column foreignKeys, int row, byte[] primaryKey) {

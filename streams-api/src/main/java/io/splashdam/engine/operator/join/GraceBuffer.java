@@ -1,6 +1,5 @@
 package io.splashdam.engine.operator.join;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
@@ -9,14 +8,16 @@ import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.StoredRow;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.serde.Serde;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,8 @@ public final class GraceBuffer implements Operator {
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final Operator join;
     private final KeyValueStore store;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final long graceMs;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
@@ -58,8 +59,8 @@ public final class GraceBuffer implements Operator {
         this.operatorFailureHandler = context.failureHandler();
         this.join = join;
         this.store = context.store(held.store());
-        this.keySerde = context.keySerde(held.keySerde());
-        this.valueSerde = context.valueSerde(held.valueSerde());
+        this.keySerde = context.keyCodec(held.store(), held.keySerde());
+        this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
         clear();
     }

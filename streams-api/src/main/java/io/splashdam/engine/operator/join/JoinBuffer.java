@@ -8,9 +8,10 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.WindowStore;
-import io.splashdam.state.serde.Serde;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,8 @@ public final class JoinBuffer implements Operator {
     private final TaskProgress taskProgress;
     private final LateRecords late;
     private final long retentionMs;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
 
@@ -50,8 +51,8 @@ public final class JoinBuffer implements Operator {
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
-        this.keySerde = context.keySerde(side.keySerde());
-        this.valueSerde = context.valueSerde(side.valueSerde());
+        this.keySerde = context.keyCodec(side.store(), side.keySerde());
+        this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
     }
 
     /**

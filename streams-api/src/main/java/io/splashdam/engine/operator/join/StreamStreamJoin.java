@@ -9,11 +9,11 @@ import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.state.WindowStore;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,9 +37,9 @@ public final class StreamStreamJoin implements Operator {
     private final WindowStore others;
     private final @Nullable WaitingRecords waiting;
     private final JoinTime time;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
-    private final Serde<?> otherSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final Codec<?> otherSerde;
     private final long beforeMs;
     private final long afterMs;
     private final ByteSink key = new ByteSink(64);
@@ -96,9 +96,9 @@ public final class StreamStreamJoin implements Operator {
         this.others = new WindowStore(context.store(plan.other().store()));
         this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
         this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
-        this.keySerde = context.keySerde(plan.mine().keySerde());
-        this.valueSerde = context.valueSerde(plan.mine().valueSerde());
-        this.otherSerde = context.valueSerde(plan.other().valueSerde());
+        this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
+        this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
+        this.otherSerde = context.valueCodec(plan.other().store(), plan.other().valueSerde());
         JoinWindows windows = plan.windows();
         others.keepIndex(windows.size());
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
@@ -356,7 +356,7 @@ public final class StreamStreamJoin implements Operator {
     private void release(WaitingRecords.Waiting waited, @Nullable RecordBatch in, int row) {
         byte[] keyBytes = waited.key();
         Object keyObject = keySerde.deserialize(keyBytes, 0, keyBytes.length);
-        Serde<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;
+        Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;
         for (byte[] bytes : waited.values()) {
             Object value = serde.deserialize(bytes, 0, bytes.length);
             Object joined;
@@ -376,7 +376,7 @@ public final class StreamStreamJoin implements Operator {
      * Reports a waiting record for which the joiner threw an exception. That record is skipped, not the one whose
      * arrival ended the wait.
      */
-    private void skip(WaitingRecords.Waiting waited, byte[] valueBytes, Serde<?> serde, RuntimeException cause) {
+    private void skip(WaitingRecords.Waiting waited, byte[] valueBytes, Codec<?> serde, RuntimeException cause) {
         if (operatorFailureHandler == null) {
             throw cause;
         }

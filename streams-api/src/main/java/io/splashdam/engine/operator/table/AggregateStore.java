@@ -1,6 +1,6 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.state.serde.Serde;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.serde.Serde;
 
 /**
  * Reads values from a global table. All keys of a batch are read in one step, and the values are copied.
@@ -13,8 +13,8 @@ import io.splashdam.state.serde.Serde;
  */
 final class SharedLookup implements TableView.Lookup {
     private final SharedStore shared;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final ByteSink keys = new ByteSink(256);
     /** For each row, the end of its key in {@link #keys}. Negative if the row has no key. */
     private int[] ends = new int[64];
@@ -22,7 +22,7 @@ final class SharedLookup implements TableView.Lookup {
     private final Column values = new Column(64);
     private long[] timestampsMs = new long[64];
 
-    SharedLookup(SharedStore shared, Serde<?> keySerde, Serde<?> valueSerde) {
+    SharedLookup(SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde) {
         this.shared = shared;
         this.keySerde = keySerde;
         this.valueSerde = valueSerde;

@@ -1,7 +1,6 @@
 package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
@@ -10,10 +9,10 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.StoredRow;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.kstream.Windowed;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -21,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +43,8 @@ public final class Suppress implements Operator {
     private final SuppressConfig plan;
     private final TaskProgress taskProgress;
     private final KeyValueStore store;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final TreeMap<BufferKey, BufferedChange> held = new TreeMap<>();
     private final Map<ByteBuffer, BufferKey> dueOfKey = new HashMap<>();
     private final ByteSink key = new ByteSink(64);
@@ -94,8 +95,8 @@ public final class Suppress implements Operator {
         this.plan = plan;
         this.taskProgress = context.progress();
         this.store = context.store(store);
-        this.keySerde = context.keySerde(keySerde);
-        this.valueSerde = context.valueSerde(valueSerde);
+        this.keySerde = context.keyCodec(store, keySerde);
+        this.valueSerde = context.valueCodec(store, valueSerde);
         clear();
     }
 

@@ -8,13 +8,13 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.StoreExpiry;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.VersionedStore;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -45,8 +45,8 @@ public final class TableState {
     /** The versions of the store's entries. Null if the store has only the last value of each key. */
     private final @Nullable VersionedStore versions;
 
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final Output output;
     private final TaskProgress taskProgress;
     private final boolean isCaching;
@@ -68,8 +68,8 @@ public final class TableState {
         this.expiry = expiry(context, this.store);
         this.versions =
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
-        this.keySerde = context.keySerde(store.keySerde());
-        this.valueSerde = context.valueSerde(store.valueSerde());
+        this.keySerde = context.keyCodec(store.name(), store.keySerde());
+        this.valueSerde = context.valueCodec(store.name(), store.valueSerde());
         this.output = context.output();
         this.taskProgress = context.progress();
         this.isCaching = context.isCaching() && store.isCached() && versions == null;
@@ -89,7 +89,7 @@ public final class TableState {
         return new StoreExpiry(context, store, expiry);
     }
 
-    Serde<?> valueSerde() {
+    Codec<?> valueSerde() {
         return valueSerde;
     }
 

@@ -3,14 +3,15 @@ package io.splashdam.engine.operator.table;
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.serde.Serde;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +70,8 @@ public interface TableView {
             @Override
             public Lookup open(OperatorContext context) {
                 KeyValueStore opened = context.store(store.name());
-                Serde<?> keySerde = context.keySerde(store.keySerde());
-                Serde<?> valueSerde = context.valueSerde(store.valueSerde());
+                Codec<?> keySerde = context.keyCodec(store.name(), store.keySerde());
+                Codec<?> valueSerde = context.valueCodec(store.name(), store.valueSerde());
                 return opened.spec().shape().kind() == StoreShape.Kind.VERSIONED
                         ? new VersionedLookup(opened, keySerde, valueSerde)
                         : new StoreLookup(opened, keySerde, valueSerde);
@@ -92,7 +93,7 @@ public interface TableView {
                 if (shared == null) {
                     throw new IllegalStateException("Expected a global store " + name + ", but there is none");
                 }
-                return new SharedLookup(shared, context.storeKeySerde(name), context.storeValueSerde(name));
+                return new SharedLookup(shared, context.storeKeyCodec(name), context.storeValueCodec(name));
             }
         };
     }
@@ -113,8 +114,8 @@ public interface TableView {
             public Lookup open(OperatorContext context) {
                 return new WindowedLookup(
                         context.store(store.name()),
-                        context.keySerde(windowedSerde),
-                        context.valueSerde(store.valueSerde()));
+                        context.keyCodec(store.name(), windowedSerde),
+                        context.valueCodec(store.name(), store.valueSerde()));
             }
         };
     }
@@ -142,13 +143,13 @@ public interface TableView {
     /** Reads a store whose values begin with their timestamp. */
     final class StoreLookup implements Lookup {
         private final KeyValueStore store;
-        private final Serde<?> keySerde;
-        private final Serde<?> valueSerde;
+        private final Codec<?> keySerde;
+        private final Codec<?> valueSerde;
         private final ByteSink key = new ByteSink(64);
         private final Column values = new Column(64);
         private int[] slots = new int[64];
 
-        StoreLookup(KeyValueStore store, Serde<?> keySerde, Serde<?> valueSerde) {
+        StoreLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde) {
             this.store = store;
             this.keySerde = keySerde;
             this.valueSerde = valueSerde;

@@ -2,10 +2,10 @@ package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.VersionedStore;
-import io.splashdam.state.serde.Serde;
 import java.util.Arrays;
 
 /**
@@ -17,14 +17,14 @@ import java.util.Arrays;
 final class VersionedLookup implements TableView.Lookup {
     private final KeyValueStore store;
     private final VersionedStore versions;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
     private final ByteSink key = new ByteSink(64);
     private final Column values = new Column(64);
     private int[] slots = new int[64];
     private long[] timestampsMs = new long[64];
 
-    VersionedLookup(KeyValueStore store, Serde<?> keySerde, Serde<?> valueSerde) {
+    VersionedLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde) {
         this.store = store;
         this.versions = new VersionedStore(store);
         this.keySerde = keySerde;

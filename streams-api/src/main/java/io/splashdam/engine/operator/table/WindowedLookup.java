@@ -1,24 +1,24 @@
 package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
 
 /** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
 final class WindowedLookup implements TableView.Lookup {
     private final KeyValueStore store;
     private final StoreShape shape;
-    private final Serde<?> windowedSerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> windowedSerde;
+    private final Codec<?> valueSerde;
     private final ByteSink windowed = new ByteSink(64);
     private final ByteSink stored = new ByteSink(64);
     private final Column values = new Column(64);
     private int[] slots = new int[64];
 
-    WindowedLookup(KeyValueStore store, Serde<?> windowedSerde, Serde<?> valueSerde) {
+    WindowedLookup(KeyValueStore store, Codec<?> windowedSerde, Codec<?> valueSerde) {
         this.store = store;
         this.shape = store.spec().shape();
         this.windowedSerde = windowedSerde;

@@ -1,6 +1,5 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 
 /**
  * Forwards the final result of each session that has closed, ordered by end and key. The store keeps the time up to

@@ -1,6 +1,5 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 
 /**
  * Forwards the final result of each sliding window that has closed, ordered by start and key. The store keeps the time

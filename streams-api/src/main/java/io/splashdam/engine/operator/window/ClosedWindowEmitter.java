@@ -1,6 +1,5 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
@@ -9,6 +8,7 @@ import io.splashdam.state.WindowCursor;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 
 /**
  * Forwards the final result of each time window that has closed, ordered by start and key. The store keeps the time up

@@ -7,14 +7,14 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.SessionStore;
 import io.splashdam.state.SlotList;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import io.splashdam.streams.kstream.SessionWindows;
-import io.splashdam.streams.kstream.WindowedSerdes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionAggregate implements Operator {
     private final WindowedTable table;
     private final SessionStore store;
-    private final Serde<Object> valueSerde;
+    private final Codec<Object> valueSerde;
     private final long gapMs;
     private final long graceMs;
     private final Folds folds;
@@ -69,10 +69,9 @@ public final class SessionAggregate implements Operator {
             SessionWindows windows,
             WindowedChanges changes,
             Folds folds) {
-        Serde<?> keys = context.keySerde(spec.keySerde());
-        this.valueSerde = (Serde<Object>) context.valueSerde(spec.valueSerde());
-        this.table = new WindowedTable(
-                context, spec, keys, WindowedSerdes.sessionWindowedSerdeFrom(keys), valueSerde, changes);
+        Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
+        this.valueSerde = (Codec<Object>) context.valueCodec(spec.name(), spec.valueSerde());
+        this.table = new WindowedTable(context, spec, keys, Codecs.sessionWindowed(keys), valueSerde, changes);
         this.store = new SessionStore(table.store());
         this.gapMs = windows.inactivityGap();
         store.keepIndex(gapMs);

@@ -8,14 +8,14 @@ import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.state.WindowStore;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import io.splashdam.streams.kstream.SlidingWindows;
-import io.splashdam.streams.kstream.WindowedSerdes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class SlidingAggregate implements Operator {
     private final WindowStore store;
     private final TaskProgress taskProgress;
     private final LateRecords late;
-    private final Serde<Object> valueSerde;
+    private final Codec<Object> valueSerde;
     private final WindowAggregate.Folding folding;
     private final long differenceMs;
     private final long graceMs;
@@ -66,15 +66,10 @@ public final class SlidingAggregate implements Operator {
             SlidingWindows windows,
             WindowedChanges changes,
             WindowAggregate.Folding folding) {
-        Serde<?> keys = context.keySerde(spec.keySerde());
-        this.valueSerde = (Serde<Object>) context.valueSerde(spec.valueSerde());
+        Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
+        this.valueSerde = (Codec<Object>) context.valueCodec(spec.name(), spec.valueSerde());
         this.table = new WindowedTable(
-                context,
-                spec,
-                keys,
-                WindowedSerdes.timeWindowedSerdeFrom(keys, windows.timeDifferenceMs()),
-                valueSerde,
-                changes);
+                context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
         this.store = new WindowStore(table.store());
         this.taskProgress = context.progress();
         this.late = LateRecords.of(context, changes.isLateForwarded());

@@ -7,13 +7,13 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.WindowStore;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.SerdeMismatch;
 import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.kstream.WindowedSerdes;
 import io.splashdam.streams.kstream.Windows;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class WindowAggregate implements Operator {
     private final WindowedTable table;
     private final WindowSlots slots;
-    private final Serde<Object> valueSerde;
+    private final Codec<Object> valueSerde;
     private final Folding folding;
     private final @Nullable ClosedWindowEmitter closed;
     private final ByteSink value = new ByteSink(256);
@@ -49,10 +49,10 @@ public final class WindowAggregate implements Operator {
             Windows<?> windows,
             WindowedChanges changes,
             Folding folding) {
-        Serde<?> keys = context.keySerde(store.keySerde());
-        this.valueSerde = (Serde<Object>) context.valueSerde(store.valueSerde());
-        this.table = new WindowedTable(
-                context, store, keys, WindowedSerdes.timeWindowedSerdeFrom(keys, windows.size()), valueSerde, changes);
+        Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
+        this.valueSerde = (Codec<Object>) context.valueCodec(store.name(), store.valueSerde());
+        this.table =
+                new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), valueSerde, changes);
         WindowStore windowed = new WindowStore(table.store());
         this.slots = new WindowSlots(
                 windows, windowed, table, context.progress(), LateRecords.of(context, changes.isLateForwarded()));

@@ -7,12 +7,12 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.StandardCodecs;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.WindowStore;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.state.serde.Serdes;
 import io.splashdam.streams.kstream.TimeWindows;
-import io.splashdam.streams.kstream.WindowedSerdes;
 import io.splashdam.streams.kstream.Windows;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +28,9 @@ public final class WindowCount implements Operator {
     private final @Nullable ClosedWindowEmitter closed;
 
     private WindowCount(OperatorContext context, AggregateStore store, Windows<?> windows, WindowedChanges changes) {
-        Serde<?> keys = context.keySerde(store.keySerde());
+        Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
         table = new WindowedTable(
-                context,
-                store,
-                keys,
-                WindowedSerdes.timeWindowedSerdeFrom(keys, windows.size()),
-                context.valueSerde(Serdes.Long()),
-                changes);
+                context, store, keys, Codecs.timeWindowed(keys, windows.size()), StandardCodecs.LONG, changes);
         WindowStore windowed = new WindowStore(table.store());
         slots = new WindowSlots(
                 windows, windowed, table, context.progress(), LateRecords.of(context, changes.isLateForwarded()));

@@ -2,7 +2,7 @@ package io.splashdam.engine.operator.window;
 
 import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.table.TableRequirements;
-import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.engine.time.Emit;
 
 /**
  * Configures how the changes of a windowed table are forwarded.
@@ -11,9 +11,9 @@ import io.splashdam.streams.kstream.EmitStrategy;
  * @param requirements whether changes carry the values that they replace
  * @param isLateForwarded true if late records go to a node of their own; see {@link LateRecords}
  */
-public record WindowedChanges(EmitStrategy emit, TableRequirements requirements, boolean isLateForwarded) {
+public record WindowedChanges(Emit emit, TableRequirements requirements, boolean isLateForwarded) {
     /** Creates a configuration that does not forward late records. */
-    public WindowedChanges(EmitStrategy emit, TableRequirements requirements) {
+    public WindowedChanges(Emit emit, TableRequirements requirements) {
         this(emit, requirements, false);
     }
 }

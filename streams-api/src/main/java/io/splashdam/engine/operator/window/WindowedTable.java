@@ -1,21 +1,21 @@
 package io.splashdam.engine.operator.window;
 
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Header;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.time.Emit;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.serde.Serde;
-import io.splashdam.streams.kstream.EmitStrategy;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class WindowedTable {
     private final KeyValueStore store;
-    private final Serde<?> keySerde;
-    private final Serde<?> windowedSerde;
-    private final Serde<?> valueSerde;
+    private final Codec<?> keySerde;
+    private final Codec<?> windowedSerde;
+    private final Codec<?> valueSerde;
     private final Output output;
     private final boolean isCaching;
     private final boolean isOnClose;
@@ -57,16 +57,16 @@ final class WindowedTable {
     WindowedTable(
             OperatorContext context,
             AggregateStore spec,
-            Serde<?> keySerde,
-            Serde<?> windowedSerde,
-            Serde<?> valueSerde,
+            Codec<?> keySerde,
+            Codec<?> windowedSerde,
+            Codec<?> valueSerde,
             WindowedChanges changes) {
         this.store = context.store(spec.name());
         this.keySerde = keySerde;
         this.windowedSerde = windowedSerde;
         this.valueSerde = valueSerde;
         this.output = context.output();
-        this.isOnClose = changes.emit() == EmitStrategy.ON_WINDOW_CLOSE;
+        this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
         this.isCaching = isOnClose || (context.isCaching() && spec.isCached());
         this.isOldValueSent = changes.requirements().isOldValueRequired();
         if (isCaching && isOldValueSent && !isOnClose) {
@@ -153,7 +153,7 @@ final class WindowedTable {
             oldValue.write(
                     store.arena(), store.valueAt(slot) + valueFrontBytes, store.valueLength(slot) - valueFrontBytes);
         } else if (initial != null) {
-            ((Serde<Object>) valueSerde).serialize(initial, oldValue);
+            ((Codec<Object>) valueSerde).serialize(initial, oldValue);
         }
     }
 

@@ -6,17 +6,23 @@ import org.jspecify.annotations.Nullable;
 public abstract class ContextualFixedKeyProcessor<KIn, VIn, VOut> implements FixedKeyProcessor<KIn, VIn, VOut> {
     private @Nullable FixedKeyProcessorContext<KIn, VOut> context;
 
+    /** Creates a processor. */
+    protected ContextualFixedKeyProcessor() {}
+
     @Override
     public void init(FixedKeyProcessorContext<KIn, VOut> context) {
         this.context = context;
     }
 
-    /** @throws IllegalStateException before {@link #init} */
+    /**
+     * Returns the context.
+     *
+     * @throws IllegalStateException if {@link #init} has not been called
+     */
     protected final FixedKeyProcessorContext<KIn, VOut> context() {
-        FixedKeyProcessorContext<KIn, VOut> known = context;
-        if (known == null) {
+        if (context == null) {
             throw new IllegalStateException("Expected init to have been called; call super.init(context) in yours");
         }
-        return known;
+        return context;
     }
 }

@@ -6,17 +6,23 @@ import org.jspecify.annotations.Nullable;
 public abstract class ContextualProcessor<KIn, VIn, KOut, VOut> implements Processor<KIn, VIn, KOut, VOut> {
     private @Nullable ProcessorContext<KOut, VOut> context;
 
+    /** Creates a processor. */
+    protected ContextualProcessor() {}
+
     @Override
     public void init(ProcessorContext<KOut, VOut> context) {
         this.context = context;
     }
 
-    /** @throws IllegalStateException before {@link #init} */
+    /**
+     * Returns the context.
+     *
+     * @throws IllegalStateException if {@link #init} has not been called
+     */
     protected final ProcessorContext<KOut, VOut> context() {
-        ProcessorContext<KOut, VOut> known = context;
-        if (known == null) {
+        if (context == null) {
             throw new IllegalStateException("Expected init to have been called; call super.init(context) in yours");
         }
-        return known;
+        return context;
     }
 }

@@ -1,10 +1,11 @@
 package io.splashdam.streams.processor.api;
 
-/** What a {@link FixedKeyProcessor} is given. */
-public interface FixedKeyProcessorContext<K, V> extends ProcessingContext {
-    /** Hands a record to all children. */
-    void forward(FixedKeyRecord<? extends K, ? extends V> record);
+/** Gives a {@link FixedKeyProcessor} access to its task. Must be used by the task's thread only. */
+public interface FixedKeyProcessorContext<KForward, VForward> extends ProcessingContext {
 
-    /** Hands a record to one child, by its name. */
-    void forward(FixedKeyRecord<? extends K, ? extends V> record, String childName);
+    /** Forwards a record to all children. */
+    <K extends KForward, V extends VForward> void forward(FixedKeyRecord<K, V> record);
+
+    /** Forwards a record to the child with this name. Throws a {@code StreamsException} if there is none. */
+    <K extends KForward, V extends VForward> void forward(FixedKeyRecord<K, V> record, String childName);
 }

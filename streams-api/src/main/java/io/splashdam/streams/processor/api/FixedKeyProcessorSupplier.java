@@ -1,15 +1,14 @@
 package io.splashdam.streams.processor.api;
 
-import io.splashdam.streams.state.StoreBuilder;
-import java.util.Set;
+import io.splashdam.streams.processor.ConnectedStoreProvider;
+import java.util.function.Supplier;
 
-/** Makes processors, a new one per task. */
+/** Creates a {@link FixedKeyProcessor} for each task. */
 @FunctionalInterface
-public interface FixedKeyProcessorSupplier<KIn, VIn, VOut> {
-    FixedKeyProcessor<KIn, VIn, VOut> get();
+public interface FixedKeyProcessorSupplier<KIn, VIn, VOut>
+        extends ConnectedStoreProvider, Supplier<FixedKeyProcessor<KIn, VIn, VOut>> {
 
-    /** Stores that come with the processor: they are added and connected. */
-    default Set<StoreBuilder<?>> stores() {
-        return Set.of();
-    }
+    /** Returns a new instance at each call. */
+    @Override
+    FixedKeyProcessor<KIn, VIn, VOut> get();
 }

@@ -1,51 +1,64 @@
 package io.splashdam.streams.processor.api;
 
-import io.splashdam.engine.processor.Headers;
+import java.util.Objects;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** A record whose key stays as it is; immutable but for its {@link #headers}. */
+/** Represents a record whose key cannot be replaced. It is immutable except for its headers. */
 public final class FixedKeyRecord<K, V> {
     private final Record<K, V> record;
 
-    public FixedKeyRecord(Record<K, V> record) {
+    FixedKeyRecord(Record<K, V> record) {
         this.record = record;
     }
 
+    /** Returns the key, or null. */
     public @Nullable K key() {
         return record.key();
     }
 
+    /** Returns the value, or null. */
     public @Nullable V value() {
         return record.value();
     }
 
-    /** Milliseconds since 1970. */
+    /** Returns the timestamp in milliseconds since 1970. */
     public long timestamp() {
         return record.timestamp();
     }
 
+    /** Returns the headers, which can be changed. */
     public Headers headers() {
         return record.headers();
     }
 
-    public <R> FixedKeyRecord<K, R> withValue(@Nullable R newValue) {
-        return new FixedKeyRecord<>(record.withValue(newValue));
+    /** Returns a copy with another value. */
+    public <R> FixedKeyRecord<K, R> withValue(@Nullable R value) {
+        return new FixedKeyRecord<>(record.withValue(value));
     }
 
-    public FixedKeyRecord<K, V> withTimestamp(long newTimestamp) {
-        return new FixedKeyRecord<>(record.withTimestamp(newTimestamp));
+    /** Returns a copy with another timestamp. */
+    public FixedKeyRecord<K, V> withTimestamp(long timestamp) {
+        return new FixedKeyRecord<>(record.withTimestamp(timestamp));
     }
 
-    public FixedKeyRecord<K, V> withHeaders(Headers newHeaders) {
-        return new FixedKeyRecord<>(record.withHeaders(newHeaders));
+    /** Returns a copy with other headers. */
+    public FixedKeyRecord<K, V> withHeaders(@Nullable Headers headers) {
+        return new FixedKeyRecord<>(record.withHeaders(headers));
     }
 
-    public Record<K, V> record() {
-        return record;
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FixedKeyRecord<?, ?> that && Objects.equals(record, that.record);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hashCode(record);
     }
 
     @Override
     public String toString() {
-        return record.toString();
+        return "FixedKey" + record;
     }
 }

@@ -1,65 +1,64 @@
 package io.splashdam.streams.processor.api;
 
-import io.splashdam.state.serde.Serde;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.serialization.Serde;
 
-/** What a processor knows of its surroundings. Used by its task's thread. */
+/** Gives a processor access to its task. Must be used by the task's thread only. */
 public interface ProcessingContext {
+
+    /** Returns the {@code application.id}. */
     String applicationId();
 
-    /** The application's settings, its own and those of Kafka's clients among them, as they were given. */
-    Map<String, Object> appConfigs();
+    /** Returns the id of the task. */
+    TaskId taskId();
 
-    /** Those that begin so, without that: {@code context.appConfigsWithPrefix("shop.")}. */
-    default Map<String, Object> appConfigsWithPrefix(String prefix) {
-        Map<String, Object> found = new HashMap<>();
-        appConfigs().forEach((key, value) -> {
-            if (key.startsWith(prefix)) {
-                found.put(key.substring(prefix.length()), value);
-            }
-        });
-        return found;
-    }
-
-    /** The application's default; refused with a remedy when there is none. */
+    /** Returns the application's default serde for keys. Throws a {@code TopologyException} if there is none. */
     Serde<?> keySerde();
 
-    /** The application's default; refused with a remedy when there is none. */
+    /** Returns the application's default serde for values. Throws a {@code TopologyException} if there is none. */
     Serde<?> valueSerde();
 
-    /** Name of the task: {@code 0_1}. */
-    String taskId();
-
-    /** Where the record that is processed came from; empty in a punctuation, and for what a punctuation or a cache handed on. */
-    Optional<RecordMetadata> recordMetadata();
-
     /**
-     * A store that the processor is connected to.
-     *
-     * @throws RuntimeException naming the processor, when it is not connected to {@code name}
+     * Returns a store that is connected to the processor, or a global store. Throws a {@code TopologyException} for
+     * any other name.
      */
     <S extends StateStore> S getStateStore(String name);
 
-    /** Calls {@code callback} every {@code interval}: by stream time from the first record on, by the wall clock an interval from now. */
+    /**
+     * Calls a punctuator periodically. The first call is at the first record for stream time, and after one interval
+     * for wall-clock time.
+     */
     Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback);
 
-    /** As {@link #schedule(Duration, PunctuationType, Punctuator)}, for the first time at {@code startTime} (KIP-1146). */
+    /** Calls a punctuator periodically, for the first time at {@code startTime} (KIP-1146). */
     Cancellable schedule(Instant startTime, Duration interval, PunctuationType type, Punctuator callback);
 
-    /** Asks for a commit soon. */
+    /** Requests a commit as soon as possible. */
     void commit();
 
-    /** Milliseconds since 1970. */
+    /** Returns all settings of the application as they were given. */
+    Map<String, Object> appConfigs();
+
+    /** Returns the settings whose names begin with a prefix, without that prefix. */
+    Map<String, Object> appConfigsWithPrefix(String prefix);
+
+    /** Returns the wall-clock time in milliseconds since 1970. */
     long currentSystemTimeMs();
 
-    /** Largest timestamp that the task has seen; -1 before the first record. */
+    /** Returns the largest timestamp that the task has seen, or -1 before the first record. */
     long currentStreamTimeMs();
+
+    /**
+     * Returns the source of the current record. It is empty in a punctuation, and for records from a punctuation or a
+     * cache.
+     */
+    Optional<RecordMetadata> recordMetadata();
 }

@@ -1,10 +1,11 @@
 package io.splashdam.streams.processor.api;
 
-/** What a {@link Processor} is given. */
-public interface ProcessorContext<K, V> extends ProcessingContext {
-    /** Hands a record to all children. */
-    void forward(Record<? extends K, ? extends V> record);
+/** Gives a {@link Processor} access to its task. Must be used by the task's thread only. */
+public interface ProcessorContext<KForward, VForward> extends ProcessingContext {
 
-    /** Hands a record to one child, by its name. */
-    void forward(Record<? extends K, ? extends V> record, String childName);
+    /** Forwards a record to all children. */
+    <K extends KForward, V extends VForward> void forward(Record<K, V> record);
+
+    /** Forwards a record to the child with this name. Throws a {@code StreamsException} if there is none. */
+    <K extends KForward, V extends VForward> void forward(Record<K, V> record, String childName);
 }

@@ -1,15 +1,14 @@
 package io.splashdam.streams.processor.api;
 
-import io.splashdam.streams.state.StoreBuilder;
-import java.util.Set;
+import io.splashdam.streams.processor.ConnectedStoreProvider;
+import java.util.function.Supplier;
 
-/** Makes processors, a new one per task. */
+/** Creates a {@link Processor} for each task. */
 @FunctionalInterface
-public interface ProcessorSupplier<KIn, VIn, KOut, VOut> {
-    Processor<KIn, VIn, KOut, VOut> get();
+public interface ProcessorSupplier<KIn, VIn, KOut, VOut>
+        extends ConnectedStoreProvider, Supplier<Processor<KIn, VIn, KOut, VOut>> {
 
-    /** Stores that come with the processor: they are added and connected. */
-    default Set<StoreBuilder<?>> stores() {
-        return Set.of();
-    }
+    /** Returns a new instance at each call. */
+    @Override
+    Processor<KIn, VIn, KOut, VOut> get();
 }

@@ -1,4 +1,14 @@
 package io.splashdam.streams.processor.api;
 
-/** Where a record came from; behind a repartitioning in the process the offset is -1. */
-public record RecordMetadata(String topic, int partition, long offset) {}
+/** Describes the source of the record that is being processed. Immutable. */
+public interface RecordMetadata {
+
+    /** Returns the topic of the source record. */
+    String topic();
+
+    /** Returns the partition of the source record. */
+    int partition();
+
+    /** Returns the offset of the source record, or -1 if it is unknown, as after a repartitioning in memory. */
+    long offset();
+}

@@ -1,8 +1,0 @@
-package io.splashdam.state.serde;
-
-/** Writes what {@link Serdes#Float} does. Any thread. */
-public final class FloatSerializer extends SerializerOf<Float> {
-    public FloatSerializer() {
-        super(Serdes.Float());
-    }
-}

@@ -1,8 +1,0 @@
-package io.splashdam.state.serde;
-
-/** Writes what {@link Serdes#Void} does. Any thread. */
-public final class VoidSerializer extends SerializerOf<Void> {
-    public VoidSerializer() {
-        super(Serdes.Void());
-    }
-}

@@ -1,0 +1,136 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.PassThrough;
+import io.splashdam.engine.operator.WithoutFlush;
+import io.splashdam.engine.operator.table.Aggregate;
+import io.splashdam.engine.operator.table.TableRequirements;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.streams.kstream.Aggregator;
+import io.splashdam.streams.kstream.CogroupedKStream;
+import io.splashdam.streams.kstream.Initializer;
+import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.SessionWindowedCogroupedKStream;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.SlidingWindows;
+import io.splashdam.streams.kstream.TimeWindowedCogroupedKStream;
+import io.splashdam.streams.kstream.Window;
+import io.splashdam.streams.kstream.Windows;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link CogroupedKStream} by adding nodes to the graph. Owned by the thread that builds the topology. */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
+    static final String AGGREGATE = "COGROUPKSTREAM-AGGREGATE-";
+
+    private final Graph graph;
+    private final Map<DslGroupedStream<K, ?>, Aggregator<Object, Object, Object>> streams = new LinkedHashMap<>();
+
+    DslCogroup(Graph graph) {
+        this.graph = graph;
+    }
+
+    @Override
+    public <V> CogroupedKStream<K, A> cogroup(
+            KGroupedStream<K, V> grouped, Aggregator<? super K, ? super V, A> aggregator) {
+        streams.put((DslGroupedStream<K, V>) grouped, (Aggregator<Object, Object, Object>)
+                (Aggregator<?, ?, ?>) aggregator);
+        return this;
+    }
+
+    @Override
+    public KTable<K, A> aggregate(Initializer<A> initializer) {
+        return aggregate(initializer, null, Materialized.with(null, null));
+    }
+
+    @Override
+    public KTable<K, A> aggregate(Initializer<A> initializer, @Nullable Named named) {
+        return aggregate(initializer, named, Materialized.with(null, null));
+    }
+
+    @Override
+    public KTable<K, A> aggregate(Initializer<A> initializer, Materialized<K, A, ?> materialized) {
+        return aggregate(initializer, null, materialized);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
+    public KTable<K, A> aggregate(
+            Initializer<A> initializer, @Nullable Named named, Materialized<K, A, ?> materialized) {
+        Initializer<Object> first = (Initializer<Object>) initializer;
+        String store = graph.storeName(materialized.named(), AGGREGATE);
+        Serde<K> keys = keySerde(materialized);
+        StoredTable table = StoredTable.of(store, materialized, keys, materialized.valueSerde());
+        TableRequirements demand = new TableRequirements();
+        table.addTo(graph);
+        String merge =
+                merged(named, store, keys, add -> Aggregate.of(table.kept(), demand, first::apply, add::apply, true));
+        return new DslTable<>(
+                graph,
+                merge,
+                keys,
+                materialized.valueSerde(),
+                materialized.named() == null ? null : store,
+                TableOrigin.stored(table.kept(), table.shape(), demand));
+    }
+
+    @Override
+    public <W extends Window> TimeWindowedCogroupedKStream<K, A> windowedBy(Windows<W> windows) {
+        return new DslCogroupTimeWindows<>(graph, this, new WindowCut.Fixed(windows));
+    }
+
+    @Override
+    public TimeWindowedCogroupedKStream<K, A> windowedBy(SlidingWindows windows) {
+        return new DslCogroupTimeWindows<>(graph, this, new WindowCut.Sliding(windows));
+    }
+
+    @Override
+    public SessionWindowedCogroupedKStream<K, A> windowedBy(SessionWindows windows) {
+        return new DslCogroupSessions<>(graph, this, windows);
+    }
+
+    /** Adds an operator per stream, all with the store, and a node behind them, which is answered. */
+    String merged(
+            @Nullable Named named,
+            String store,
+            @Nullable Serde<K> keys,
+            Function<Aggregator<Object, @Nullable Object, @Nullable Object>, OperatorFactory> fold) {
+        List<String> parents = new ArrayList<>();
+        for (DslGroupedStream<K, ?> grouped : streams.keySet()) {
+            parents.add(grouped.parent(store, keys));
+        }
+        List<String> nodes = new ArrayList<>();
+        for (Aggregator<Object, Object, Object> add : streams.values()) {
+            int number = nodes.size();
+            String name = graph.name(named, "-cogroup-agg-" + number, AGGREGATE);
+            OperatorFactory folding =
+                    fold.apply((Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) add);
+            boolean isLast = number == streams.size() - 1; // one of them hands the store's changes on at a commit
+            graph.add(new ProcessorNode(
+                    name, List.of(parents.get(number)), isLast ? folding : WithoutFlush.of(folding), List.of(store)));
+            nodes.add(name);
+        }
+        String merge = graph.name(named, "-cogroup-merge", "COGROUPKSTREAM-MERGE-");
+        graph.add(new ProcessorNode(merge, nodes, PassThrough.factory(), List.of()));
+        graph.builder().join(merge, parents.toArray(String[]::new));
+        return merge;
+    }
+
+    @Nullable
+    Serde<K> keySerde(Materialized<K, A, ?> materialized) {
+        Serde<K> serde = materialized.keySerde();
+        for (DslGroupedStream<K, ?> grouped : streams.keySet()) {
+            serde = serde != null ? serde : grouped.keySerde();
+        }
+        return serde;
+    }
+}

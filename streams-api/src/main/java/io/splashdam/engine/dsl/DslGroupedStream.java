@@ -1,0 +1,237 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.LateRecords;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.PassThrough;
+import io.splashdam.engine.operator.table.Aggregate;
+import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.table.Count;
+import io.splashdam.engine.operator.table.TableRequirements;
+import io.splashdam.engine.time.Emit;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.kstream.Aggregator;
+import io.splashdam.streams.kstream.CogroupedKStream;
+import io.splashdam.streams.kstream.Initializer;
+import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.Reducer;
+import io.splashdam.streams.kstream.SessionWindowedKStream;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.SlidingWindows;
+import io.splashdam.streams.kstream.TimeWindowedKStream;
+import io.splashdam.streams.kstream.Window;
+import io.splashdam.streams.kstream.Windows;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link KGroupedStream} by adding nodes to the graph. Owned by the thread that builds the topology. */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
+    private static final String AGGREGATE = "KSTREAM-AGGREGATE-";
+    private static final String REDUCE = "KSTREAM-REDUCE-";
+
+    private final Graph graph;
+    private final String node;
+    private final @Nullable Named named;
+    private final @Nullable Serde<K> keySerde;
+    private final @Nullable Serde<V> valueSerde;
+    private final boolean isRepartitioned;
+
+    DslGroupedStream(
+            Graph graph,
+            String node,
+            @Nullable Named named,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            boolean isRepartitioned) {
+        this.graph = graph;
+        this.node = node;
+        this.named = named;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.isRepartitioned = isRepartitioned;
+    }
+
+    @Override
+    public KTable<K, Long> count() {
+        return count(Materialized.with(null, null));
+    }
+
+    @Override
+    public KTable<K, Long> count(Named named) {
+        return count(named, Materialized.with(null, null));
+    }
+
+    @Override
+    public KTable<K, Long> count(Materialized<K, Long, ?> materialized) {
+        return count(null, materialized);
+    }
+
+    @Override
+    public KTable<K, Long> count(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
+        String store = graph.storeName(materialized.named(), AGGREGATE);
+        AggregateStore kept = new AggregateStore(store, keySerde(materialized), Serdes.Long(), materialized.isCached());
+        TableRequirements demand = new TableRequirements();
+        return table(
+                operator, AGGREGATE, kept, materialized, counting(kept, materialized, demand), demand, Serdes.Long());
+    }
+
+    /** Versions are not counted in place. */
+    private static OperatorFactory counting(
+            AggregateStore kept, Materialized<?, ?, ?> materialized, TableRequirements demand) {
+        return materialized.shape().kind() == StoreShape.Kind.VERSIONED
+                ? Aggregate.of(kept, demand, () -> 0L, (key, value, count) -> count == null ? 1L : (Long) count + 1)
+                : Count.of(kept, demand);
+    }
+
+    @Override
+    public KTable<K, V> reduce(Reducer<V> reducer) {
+        return reduce(reducer, Materialized.with(null, null));
+    }
+
+    @Override
+    public KTable<K, V> reduce(Reducer<V> reducer, Materialized<K, V, ?> materialized) {
+        return reduce(reducer, null, materialized);
+    }
+
+    @Override
+    public KTable<K, V> reduce(Reducer<V> reducer, @Nullable Named operator, Materialized<K, V, ?> materialized) {
+        Reducer<Object> reduce = (Reducer<Object>) reducer;
+        String store = graph.storeName(materialized.named(), REDUCE);
+        Serde<V> values = materialized.valueSerde() != null ? materialized.valueSerde() : valueSerde;
+        AggregateStore kept = new AggregateStore(store, keySerde(materialized), values, materialized.isCached());
+        TableRequirements demand = new TableRequirements();
+        OperatorFactory fold = Aggregate.of(
+                kept, demand, null, (key, value, before) -> before == null ? value : reduce.apply(before, value));
+        return table(operator, REDUCE, kept, materialized, fold, demand, values);
+    }
+
+    @Override
+    public <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator) {
+        return aggregate(initializer, aggregator, Materialized.with(null, null));
+    }
+
+    @Override
+    public <A> KTable<K, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> aggregator,
+            Materialized<K, A, ?> materialized) {
+        return aggregate(initializer, aggregator, null, materialized);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
+    public <A> KTable<K, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> aggregator,
+            @Nullable Named operator,
+            Materialized<K, A, ?> materialized) {
+        Initializer<Object> first = (Initializer<Object>) initializer;
+        Aggregator<Object, Object, Object> add = (Aggregator<Object, Object, Object>) aggregator;
+        String store = graph.storeName(materialized.named(), AGGREGATE);
+        Serde<A> values = materialized.valueSerde();
+        AggregateStore kept = new AggregateStore(store, keySerde(materialized), values, materialized.isCached());
+        TableRequirements demand = new TableRequirements();
+        OperatorFactory fold =
+                Aggregate.of(kept, demand, first::apply, (key, value, before) -> add.apply(key, value, before));
+        return table(operator, AGGREGATE, kept, materialized, fold, demand, values);
+    }
+
+    @Override
+    public <A> CogroupedKStream<K, A> cogroup(Aggregator<? super K, ? super V, A> aggregator) {
+        return new DslCogroup<K, A>(graph).cogroup(this, aggregator);
+    }
+
+    @Nullable
+    Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    /** The node behind which a store of that name is filled: behind a repartitioning, if keys are new. */
+    String parent(String store, @Nullable Serde<?> keys) {
+        return isRepartitioned
+                ? graph.repartition(named != null ? named.name() : store, named != null, node, keys, valueSerde)
+                : node;
+    }
+
+    @Override
+    public <W extends Window> TimeWindowedKStream<K, V> windowedBy(Windows<W> windows) {
+        return new DslTimeWindows<>(this, new WindowCut.Fixed(windows), Emit.ON_WINDOW_UPDATE, null);
+    }
+
+    @Override
+    public TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows) {
+        return new DslTimeWindows<>(this, new WindowCut.Sliding(windows), Emit.ON_WINDOW_UPDATE, null);
+    }
+
+    @Override
+    public SessionWindowedKStream<K, V> windowedBy(SessionWindows windows) {
+        return new DslSessions<>(this, windows, Emit.ON_WINDOW_UPDATE, null);
+    }
+
+    /** Hands what comes too late for the windows of an operator to who wants it. */
+    void keepLate(String operator, @Nullable Consumer<KStream<K, V>> late) {
+        if (late != null) {
+            String name = operator + LateRecords.NODE_SUFFIX;
+            graph.addProcessor(name, operator, PassThrough.factory());
+            late.accept(new DslStream<>(graph, name, keySerde, valueSerde, false));
+        }
+    }
+
+    Graph graph() {
+        return graph;
+    }
+
+    @Nullable
+    Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    @Nullable
+    Serde<K> keySerde(Materialized<K, ?, ?> materialized) {
+        return materialized.keySerde() != null ? materialized.keySerde() : keySerde;
+    }
+
+    private <A> KTable<K, A> table(
+            @Nullable Named operator,
+            String prefix,
+            AggregateStore kept,
+            Materialized<K, A, ?> materialized,
+            OperatorFactory factory,
+            TableRequirements demand,
+            @Nullable Serde<A> values) {
+        String name = add(
+                operator,
+                prefix,
+                MaterializedStores.logged(
+                        materialized, new StoreSpec(kept.name(), ValueLayout.TIMESTAMPED, true, materialized.shape())),
+                new StoreSerdes(keySerde(materialized), values),
+                factory);
+        return new DslTable<>(
+                graph,
+                name,
+                keySerde(materialized),
+                values,
+                materialized.named() == null ? null : kept.name(),
+                TableOrigin.stored(kept, materialized.shape(), demand));
+    }
+
+    /** Adds a processor with its store, behind a repartitioning where the keys are new; answers its name. */
+    String add(@Nullable Named operator, String prefix, StoreSpec store, StoreSerdes serdes, OperatorFactory factory) {
+        String name = graph.name(operator, prefix);
+        String parent = parent(store.name(), serdes.key());
+        graph.builder().addStore(store, serdes);
+        graph.add(new ProcessorNode(name, List.of(parent), factory, List.of(store.name())));
+        return name;
+    }
+}

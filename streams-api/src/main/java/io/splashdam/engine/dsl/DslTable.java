@@ -1,0 +1,359 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.PassThrough;
+import io.splashdam.engine.operator.table.Suppress;
+import io.splashdam.engine.operator.table.TableMap;
+import io.splashdam.engine.operator.table.TableRegroup;
+import io.splashdam.engine.operator.table.TableRequirements;
+import io.splashdam.engine.operator.table.TableTransform;
+import io.splashdam.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KGroupedTable;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.KeyValueMapper;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.Predicate;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.ValueMapper;
+import io.splashdam.streams.kstream.ValueMapperWithKey;
+import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
+import java.time.Duration;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link KTable} by adding nodes to the graph. Owned by the thread that builds the topology. */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
+    private final @Nullable String store;
+
+    DslTable(
+            Graph graph,
+            String node,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            @Nullable String store,
+            TableOrigin origin) {
+        super(graph, node, keySerde, valueSerde, origin);
+        this.store = store;
+    }
+
+    @Override
+    public KStream<K, V> toStream() {
+        return toStream((Named) null);
+    }
+
+    @Override
+    public KStream<K, V> toStream(@Nullable Named named) {
+        String name = graph.name(named, "KTABLE-TOSTREAM-");
+        graph.addProcessor(name, node, PassThrough.factory());
+        return new DslStream<>(graph, name, keySerde, valueSerde, false);
+    }
+
+    @Override
+    public <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector) {
+        return toStream().selectKey(selector);
+    }
+
+    @Override
+    public <R> KStream<R, V> toStream(
+            KeyValueMapper<? super K, ? super V, ? extends R> selector, @Nullable Named named) {
+        return toStream(named).selectKey(selector);
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
+        return filter(predicate, null, null, true);
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filter(predicate, named, null, true);
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
+        return filter(predicate, null, materialized, true);
+    }
+
+    @Override
+    public KTable<K, V> filter(
+            Predicate<? super K, ? super V> predicate, @Nullable Named named, Materialized<K, V, ?> materialized) {
+        return filter(predicate, named, materialized, true);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
+        return filter(predicate, null, null, false);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filter(predicate, named, null, false);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
+        return filter(predicate, null, materialized, false);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(
+            Predicate<? super K, ? super V> predicate, @Nullable Named named, Materialized<K, V, ?> materialized) {
+        return filter(predicate, named, materialized, false);
+    }
+
+    private KTable<K, V> filter(
+            Predicate<? super K, ? super V> predicate,
+            @Nullable Named named,
+            @Nullable Materialized<K, V, ?> materialized,
+            boolean kept) {
+        Predicate<@Nullable Object, Object> test = (Predicate<@Nullable Object, Object>) (Predicate<?, ?>) predicate;
+        return made(
+                "KTABLE-FILTER-",
+                (key, value) -> test.test(key, value) == kept ? value : null,
+                true,
+                named,
+                materialized,
+                valueSerde);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
+        return mapValues(mapper, null, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, @Nullable Named named) {
+        return mapValues(mapper, named, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
+        return mapValues(mapper, null, materialized);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapper<? super V, ? extends R> mapper,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized) {
+        ValueMapper<Object, @Nullable Object> map = (ValueMapper<Object, @Nullable Object>) (ValueMapper<?, ?>) mapper;
+        return made("KTABLE-MAPVALUES-", (key, value) -> map.apply(value), false, named, materialized, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
+        return mapValues(mapper, null, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, @Nullable Named named) {
+        return mapValues(mapper, named, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
+        return mapValues(mapper, null, materialized);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized) {
+        var map = (ValueMapperWithKey<@Nullable Object, Object, @Nullable Object>) (ValueMapperWithKey<?, ?, ?>) mapper;
+        return made("KTABLE-MAPVALUES-", map::apply, false, named, materialized, null);
+    }
+
+    private <R> KTable<K, R> made(
+            String prefix,
+            BiFunction<@Nullable Object, Object, @Nullable Object> mapper,
+            boolean isFilter,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized,
+            @Nullable Serde<R> inherited) {
+        if (materialized != null && materialized.named() == null) {
+            graph.newName(prefix); // a number is used up for the store that is not kept: Kafka Streams does so
+        }
+        String name = graph.name(named, prefix);
+        TableRequirements demand = new TableRequirements();
+        Serde<K> keys = materialized != null && materialized.keySerde() != null ? materialized.keySerde() : keySerde;
+        Serde<R> values =
+                materialized != null && materialized.valueSerde() != null ? materialized.valueSerde() : inherited;
+        if (isFilter && origin.sendOldValues(false)) {
+            demand.requireOldValues(); // then what was not there before need not be deleted
+        }
+        boolean isDropping =
+                isFilter && !origin.isVersioned(); // a version that is filtered out is a version still (KIP-914)
+        if (materialized == null || materialized.named() == null) {
+            if (materialized != null) {
+                MaterializedStores.withoutTtl(
+                        materialized, "a table without a store", "name its store with Materialized.as");
+            }
+            graph.addProcessor(name, node, TableMap.of(mapper, isDropping, demand));
+            return new DslTable<>(graph, name, keys, values, null, TableOrigin.mapped(origin, mapper, demand));
+        }
+        StoredTable table = StoredTable.of(materialized.named().name(), materialized, keys, values);
+        graph.addProcessor(name, node, TableMap.stored(table.kept(), mapper, isDropping, demand));
+        table.addTo(graph, name);
+        return new DslTable<>(
+                graph,
+                name,
+                keys,
+                values,
+                table.kept().name(),
+                TableOrigin.stored(table.kept(), table.shape(), demand));
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            String... stateStoreNames) {
+        return transformed(transformerSupplier, null, null, stateStoreNames);
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            @Nullable Named named,
+            String... stateStoreNames) {
+        return transformed(transformerSupplier, null, named, stateStoreNames);
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Materialized<K, R, ?> materialized,
+            String... stateStoreNames) {
+        return transformed(transformerSupplier, materialized, null, stateStoreNames);
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Materialized<K, R, ?> materialized,
+            @Nullable Named named,
+            String... stateStoreNames) {
+        return transformed(transformerSupplier, materialized, named, stateStoreNames);
+    }
+
+    private <R> KTable<K, R> transformed(
+            ValueTransformerWithKeySupplier<?, ?, ?> supplier,
+            @Nullable Materialized<K, R, ?> materialized,
+            @Nullable Named named,
+            String... stateStoreNames) {
+        String name = graph.name(named, "KTABLE-TRANSFORMVALUES-");
+        Serde<K> keys = materialized != null && materialized.keySerde() != null ? materialized.keySerde() : keySerde;
+        Serde<R> values = materialized == null ? null : materialized.valueSerde();
+        TableRequirements demand = new TableRequirements();
+        var maker = TransformerContext.maker(supplier);
+        List<String> stores = new ArrayList<>(List.of(stateStoreNames));
+        BuiltInStoreBuilder.storesOf(supplier).forEach(store -> stores.add(store.name()));
+        if (materialized == null || materialized.named() == null) {
+            graph.addProcessor(
+                    name,
+                    node,
+                    TableTransform.of(maker, demand),
+                    BuiltInStoreBuilder.storesOf(supplier),
+                    stateStoreNames);
+            return new DslTable<>(
+                    graph, name, keys, values, null, TableOrigin.transformed(origin, maker, stores, demand));
+        }
+        StoredTable table = StoredTable.of(materialized.named().name(), materialized, keys, values);
+        graph.addProcessor(
+                name,
+                node,
+                TableTransform.stored(table.kept(), maker, demand),
+                BuiltInStoreBuilder.storesOf(supplier),
+                stateStoreNames);
+        table.addTo(graph, name);
+        return new DslTable<>(
+                graph,
+                name,
+                keys,
+                values,
+                table.kept().name(),
+                TableOrigin.stored(table.kept(), table.shape(), demand));
+    }
+
+    @Override
+    public <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector) {
+        return groupBy(selector, Grouped.with(null, null));
+    }
+
+    @Override
+    public <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector,
+            Grouped<L, R> grouped) {
+        var select = (KeyValueMapper<Object, Object, @Nullable KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) selector;
+        String name = graph.name(grouped.named(), "KTABLE-SELECT-");
+        origin.sendOldValues(true);
+        graph.addProcessor(name, node, TableRegroup.of((key, value) -> entry(select.apply(key, value))));
+        return new DslGroupedTable<>(graph, name, grouped);
+    }
+
+    @SuppressWarnings("NullAway") // null says: in no group
+    private static Map.Entry<?, ?> entry(@Nullable KeyValue<?, ?> pair) {
+        return pair == null ? null : new AbstractMap.SimpleImmutableEntry<>(pair.key, pair.value);
+    }
+
+    @Override
+    public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
+        Suppression<?> how = (Suppression<?>) suppressed;
+        Duration limit = how.limit();
+        Named named = how.named();
+        String name = named != null ? named.name() : graph.newName("KTABLE-SUPPRESS-");
+        String kept = named != null ? named.name() + "-store" : graph.storeName(null, "KTABLE-SUPPRESS-");
+        long openMs = origin.windowOpenMs();
+        if (limit == null && openMs == TableOrigin.NO_WINDOWS) {
+            throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but " + node
+                    + " is none; use untilTimeLimit, or suppress directly behind the windowed aggregation");
+        }
+        if (origin.isVersioned()) {
+            throw new TopologyException("suppress() is only supported for tables without versions, but " + node
+                    + " has them, or inherits them; leave suppress out, or the versioned store");
+        }
+        origin.sendOldValues(true);
+        Suppression.Limits buffer = how.buffer();
+        Suppress.SuppressConfig plan = new Suppress.SuppressConfig(
+                limit == null,
+                limit == null ? openMs : limit.toMillis(),
+                buffer.maxRecords(),
+                buffer.maxBytes(),
+                how.isStrict(),
+                limit == null);
+        graph.builder()
+                .addStore(
+                        new StoreSpec(kept, ValueLayout.PLAIN, buffer.isLogged())
+                                .withChangelogConfig(buffer.changelogConfig()),
+                        new StoreSerdes(keySerde, valueSerde));
+        graph.add(new ProcessorNode(name, List.of(node), Suppress.of(kept, keySerde, valueSerde, plan), List.of(kept)));
+        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin));
+    }
+
+    @Override
+    public @Nullable String queryableStoreName() {
+        return store;
+    }
+
+    static <K, V> DslTable<K, V> of(KTable<K, V> table) {
+        return (DslTable<K, V>) Objects.requireNonNull(table, "table cannot be null");
+    }
+}

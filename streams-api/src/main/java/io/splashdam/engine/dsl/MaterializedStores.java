@@ -1,0 +1,43 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Materialized;
+import java.time.Duration;
+import java.util.Map;
+
+/** Derives the specification of a store from a {@link Materialized}. */
+public final class MaterializedStores {
+    private MaterializedStores() {}
+
+    /** Returns the specification with the settings of the changelog. */
+    static StoreSpec logged(Materialized<?, ?, ?> how, StoreSpec spec) {
+        return spec.withLogging(how.isLogged()).withChangelogConfig(how.isLogged() ? how.changelogConfig() : Map.of());
+    }
+
+    /**
+     * Checks that a table has no time to live.
+     *
+     * @throws TopologyException if it has one; the message contains the remedy
+     */
+    public static void withoutTtl(Materialized<?, ?, ?> how, String table, String remedy) {
+        if (how.shape().isExpiring()) {
+            throw new TopologyException(table + " cannot have a time to live; " + remedy);
+        }
+    }
+
+    /** Returns the retention of a window or session store in milliseconds. It is at least {@code neededMs}. */
+    static long retentionMs(Materialized<?, ?, ?> how, long neededMs, String store, String needs) {
+        withoutTtl(how, "the table of windows " + store, "use withRetention: windows end by their own time");
+        Duration retention = how.retention();
+        if (retention == null) {
+            return neededMs;
+        }
+        if (retention.toMillis() < neededMs) {
+            throw new IllegalArgumentException(
+                    "The retention period of the window store " + store + " must be no smaller than " + needs
+                            + ". Got retention=[" + retention.toMillis() + "], needed=[" + neededMs + "]");
+        }
+        return retention.toMillis();
+    }
+}

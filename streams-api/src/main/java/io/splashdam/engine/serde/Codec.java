@@ -1,0 +1,32 @@
+package io.splashdam.engine.serde;
+
+import io.splashdam.state.ByteSink;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts objects of one type to bytes and back, without an array in between. The engine uses a codec wherever the
+ * application has given a serde; see {@link Codecs}. It is never called with null.
+ *
+ * <p>Equal codecs write the same bytes, so that the engine copies what one has written instead of converting it again.
+ */
+public interface Codec<T> {
+    /** Appends the bytes of an object. */
+    void serialize(T value, ByteSink into);
+
+    /** Reads an object. Throws an unchecked exception if the bytes have another format. */
+    T deserialize(byte[] bytes, int at, int length);
+
+    /** Returns the name for error messages. */
+    default String name() {
+        return getClass().getSimpleName();
+    }
+
+    /** Returns true if this codec passes the headers of a record to a serde, which may read and change them. */
+    default boolean usesHeaders() {
+        return false;
+    }
+
+    /** Sets the headers for the following calls. Null means that there is no current record. */
+    default void setHeaders(@Nullable Headers headers) {}
+}

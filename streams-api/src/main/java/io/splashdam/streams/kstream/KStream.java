@@ -1,0 +1,820 @@
+package io.splashdam.streams.kstream;
+
+import io.splashdam.engine.topology.ConnectorRef;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.processor.TopicNameExtractor;
+import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
+import io.splashdam.streams.processor.api.ProcessorSupplier;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Represents a stream of records. Keys and values may be null; functions then receive null.
+ *
+ * <p>Not thread-safe. Each call adds nodes to the topology; no record is processed until the application runs.
+ */
+public interface KStream<K, V> {
+    /**
+     * Keeps the records for which the predicate is true.
+     *
+     * <pre>{@code
+     * s.filter((key, value) -> value > 10)
+     * }</pre>
+     */
+    KStream<K, V> filter(Predicate<? super K, ? super V> predicate);
+
+    /**
+     * Keeps the records for which the predicate is true.
+     *
+     * @param named the name of the operator
+     */
+    KStream<K, V> filter(Predicate<? super K, ? super V> predicate, Named named);
+
+    /**
+     * Drops the records for which the predicate is true.
+     *
+     * <pre>{@code
+     * s.filterNot((key, value) -> value == null)
+     * }</pre>
+     */
+    KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate);
+
+    /**
+     * Drops the records for which the predicate is true.
+     *
+     * @param named the name of the operator
+     */
+    KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named);
+
+    /**
+     * Gives each record a new key. A later join or aggregation repartitions the stream.
+     *
+     * <pre>{@code
+     * s.selectKey((id, order) -> order.customer())
+     * }</pre>
+     */
+    <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector);
+
+    /**
+     * Gives each record a new key.
+     *
+     * @param named the name of the operator
+     */
+    <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named);
+
+    /**
+     * Replaces the key and the value of each record. The mapper must not return null.
+     *
+     * <pre>{@code
+     * s.map((key, value) -> KeyValue.pair(value, key))
+     * }</pre>
+     */
+    <L, R> KStream<L, R> map(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper);
+
+    /**
+     * Replaces the key and the value of each record.
+     *
+     * @param named the name of the operator
+     */
+    <L, R> KStream<L, R> map(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper, Named named);
+
+    /**
+     * Replaces the value of each record.
+     *
+     * <pre>{@code
+     * s.mapValues(value -> value.length())
+     * }</pre>
+     */
+    <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper);
+
+    /**
+     * Replaces the value of each record.
+     *
+     * @param named the name of the operator
+     */
+    <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named);
+
+    /**
+     * Replaces the value of each record.
+     *
+     * @param mapper also receives the key, which it must not change
+     */
+    <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper);
+
+    /**
+     * Replaces the value of each record.
+     *
+     * @param mapper also receives the key, which it must not change
+     * @param named the name of the operator
+     */
+    <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Named named);
+
+    /**
+     * Replaces each value by the result of an asynchronous call. By default the order of each key is kept, a task has
+     * at most 100 calls in flight, and a call times out after 5 seconds. A commit waits for the calls in flight.
+     * Failures go to the processing exception handler. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * s.mapAsync((key, value, call) -> client.ask(value))
+     * }</pre>
+     */
+    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper);
+
+    /**
+     * Replaces each value by the result of an asynchronous call. Kafka Streams does not have this method.
+     *
+     * @param how the order, the limits and the retries of the calls
+     */
+    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how);
+
+    /**
+     * Replaces each value by the result of an asynchronous call. Kafka Streams does not have this method.
+     *
+     * @param how the order, the limits and the retries of the calls
+     * @param named the name of the operator
+     */
+    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named);
+
+    /**
+     * Replaces each record by any number of records.
+     *
+     * <pre>{@code
+     * s.flatMap((key, value) -> List.of(KeyValue.pair(value, 1)))
+     * }</pre>
+     */
+    <L, R> KStream<L, R> flatMap(
+            KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends L, ? extends R>>>
+                    mapper);
+
+    /**
+     * Replaces each record by any number of records.
+     *
+     * @param named the name of the operator
+     */
+    <L, R> KStream<L, R> flatMap(
+            KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends L, ? extends R>>>
+                    mapper,
+            Named named);
+
+    /**
+     * Replaces each record by any number of records with the same key.
+     *
+     * <pre>{@code
+     * lines.flatMapValues(line -> List.of(line.split(" ")))
+     * }</pre>
+     */
+    <R> KStream<K, R> flatMapValues(ValueMapper<? super V, ? extends Iterable<? extends R>> mapper);
+
+    /**
+     * Replaces each record by any number of records with the same key.
+     *
+     * @param named the name of the operator
+     */
+    <R> KStream<K, R> flatMapValues(ValueMapper<? super V, ? extends Iterable<? extends R>> mapper, Named named);
+
+    /**
+     * Replaces each record by any number of records with the same key.
+     *
+     * @param mapper also receives the key, which it must not change
+     */
+    <R> KStream<K, R> flatMapValues(ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper);
+
+    /**
+     * Replaces each record by any number of records with the same key.
+     *
+     * @param mapper also receives the key, which it must not change
+     * @param named the name of the operator
+     */
+    <R> KStream<K, R> flatMapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper, Named named);
+
+    /**
+     * Calls the action for each record, and forwards the record.
+     *
+     * <pre>{@code
+     * s.peek((key, value) -> log.info("{}", key))
+     * }</pre>
+     */
+    KStream<K, V> peek(ForeachAction<? super K, ? super V> action);
+
+    /**
+     * Calls the action for each record, and forwards the record.
+     *
+     * @param named the name of the operator
+     */
+    KStream<K, V> peek(ForeachAction<? super K, ? super V> action, Named named);
+
+    /**
+     * Calls the action for each record, and ends the stream.
+     *
+     * <pre>{@code
+     * s.foreach((key, value) -> seen.add(key))
+     * }</pre>
+     */
+    void foreach(ForeachAction<? super K, ? super V> action);
+
+    /**
+     * Calls the action for each record, and ends the stream.
+     *
+     * @param named the name of the operator
+     */
+    void foreach(ForeachAction<? super K, ? super V> action, Named named);
+
+    /**
+     * Returns the records of both streams. There is no order between the streams.
+     *
+     * <pre>{@code
+     * a.merge(b)
+     * }</pre>
+     */
+    KStream<K, V> merge(KStream<K, V> other);
+
+    /**
+     * Returns the records of both streams.
+     *
+     * @param named the name of the operator
+     */
+    KStream<K, V> merge(KStream<K, V> other, Named named);
+
+    /**
+     * Splits the stream into branches.
+     *
+     * <pre>{@code
+     * s.split().branch((key, value) -> value > 10, Branched.as("large")).defaultBranch()
+     * }</pre>
+     */
+    BranchedKStream<K, V> split();
+
+    /**
+     * Splits the stream into branches.
+     *
+     * @param named the name of the operator
+     */
+    BranchedKStream<K, V> split(Named named);
+
+    /**
+     * Prints each record, and ends the stream.
+     *
+     * <pre>{@code
+     * s.print(Printed.toSysOut())
+     * }</pre>
+     */
+    void print(Printed<K, V> printed);
+
+    /**
+     * Sends each record to the task that owns its key.
+     *
+     * <pre>{@code
+     * s.repartition()
+     * }</pre>
+     */
+    KStream<K, V> repartition();
+
+    /**
+     * Sends each record to the task that owns its key.
+     *
+     * @param repartitioned the serdes, the name and the partitions of the repartition topic
+     */
+    KStream<K, V> repartition(Repartitioned<K, V> repartitioned);
+
+    /**
+     * Passes each record to a processor, which may change its key.
+     *
+     * <pre>{@code
+     * s.process(Dedup::new, "seen")
+     * }</pre>
+     *
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <L, R> KStream<L, R> process(
+            ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier, String... stateStoreNames);
+
+    /**
+     * Passes each record to a processor, which may change its key.
+     *
+     * @param named the name of the operator
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <L, R> KStream<L, R> process(
+            ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier,
+            Named named,
+            String... stateStoreNames);
+
+    /**
+     * Passes each record to a processor that keeps its key.
+     *
+     * <pre>{@code
+     * s.processValues(Enrich::new, "cache")
+     * }</pre>
+     *
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <R> KStream<K, R> processValues(
+            FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier, String... stateStoreNames);
+
+    /**
+     * Passes each record to a processor that keeps its key.
+     *
+     * @param named the name of the operator
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <R> KStream<K, R> processValues(
+            FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier,
+            Named named,
+            String... stateStoreNames);
+
+    /**
+     * Converts the stream to a table. Records without a key are dropped.
+     *
+     * <pre>{@code
+     * s.toTable()
+     * }</pre>
+     */
+    KTable<K, V> toTable();
+
+    /**
+     * Converts the stream to a table.
+     *
+     * @param named the name of the operator
+     */
+    KTable<K, V> toTable(Named named);
+
+    /**
+     * Converts the stream to a table.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<K, V> toTable(Materialized<K, V, ?> materialized);
+
+    /**
+     * Converts the stream to a table.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<K, V> toTable(Named named, Materialized<K, V, ?> materialized);
+
+    /**
+     * Groups the records by a new key. Records without a new key are dropped.
+     *
+     * <pre>{@code
+     * words.groupBy((key, word) -> word)
+     * }</pre>
+     */
+    <R> KGroupedStream<R, V> groupBy(KeyValueMapper<? super K, ? super V, ? extends R> selector);
+
+    /**
+     * Groups the records by a new key.
+     *
+     * @param grouped the serdes and the name of the repartition topic
+     */
+    <R> KGroupedStream<R, V> groupBy(KeyValueMapper<? super K, ? super V, ? extends R> selector, Grouped<R, V> grouped);
+
+    /**
+     * Groups the records by their keys. Records without a key are dropped.
+     *
+     * <pre>{@code
+     * s.groupByKey()
+     * }</pre>
+     */
+    KGroupedStream<K, V> groupByKey();
+
+    /**
+     * Groups the records by their keys.
+     *
+     * @param grouped the serdes and the name of the repartition topic
+     */
+    KGroupedStream<K, V> groupByKey(Grouped<K, V> grouped);
+
+    /**
+     * Writes the records to a topic, which must exist.
+     *
+     * <pre>{@code
+     * s.to("out")
+     * }</pre>
+     */
+    void to(String topic);
+
+    /**
+     * Passes the records to a sink connector. Kafka Streams does not have this method.
+     *
+     * @param produced the serdes, the partitioner and the name of the sink
+     */
+    void to(ConnectorRef sink, Produced<K, V> produced);
+
+    /**
+     * Writes the records to a topic, which must exist.
+     *
+     * @param produced the serdes, the partitioner and the name of the sink
+     */
+    void to(String topic, Produced<K, V> produced);
+
+    /**
+     * Writes each record to the topic that the extractor returns, which must exist.
+     *
+     * <pre>{@code
+     * s.to((key, value, context) -> "out-" + value.kind())
+     * }</pre>
+     */
+    void to(TopicNameExtractor<K, V> extractor);
+
+    /**
+     * Writes each record to the topic that the extractor returns, which must exist.
+     *
+     * @param produced the serdes, the partitioner and the name of the sink
+     */
+    void to(TopicNameExtractor<K, V> extractor, Produced<K, V> produced);
+
+    /**
+     * Joins the records of two streams that have the same key and close timestamps.
+     *
+     * <pre>{@code
+     * clicks.join(views, (click, view) -> click + view, windows)
+     * }</pre>
+     */
+    <O, R> KStream<K, R> join(
+            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows);
+
+    /**
+     * Joins the records of two streams that have the same key and close timestamps.
+     *
+     * @param how the serdes, the names and the stores of the join
+     */
+    <O, R> KStream<K, R> join(
+            KStream<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how);
+
+    /**
+     * Joins the records of two streams that have the same key and close timestamps.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <O, R> KStream<K, R> join(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows);
+
+    /**
+     * Joins the records of two streams that have the same key and close timestamps.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param how the serdes, the names and the stores of the join
+     */
+    <O, R> KStream<K, R> join(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how);
+
+    /**
+     * Joins two streams. A record of this stream without a match is joined with null when its window closes.
+     *
+     * <pre>{@code
+     * clicks.leftJoin(views, (click, view) -> click + view, windows)
+     * }</pre>
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows);
+
+    /**
+     * Joins two streams.
+     *
+     * @param how the serdes, the names and the stores of the join
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KStream<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how);
+
+    /**
+     * Joins two streams.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows);
+
+    /**
+     * Joins two streams.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param how the serdes, the names and the stores of the join
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how);
+
+    /**
+     * Joins two streams. A record of either stream without a match is joined with null when its window closes.
+     *
+     * <pre>{@code
+     * clicks.outerJoin(views, (click, view) -> click + view, windows)
+     * }</pre>
+     */
+    <O, R> KStream<K, R> outerJoin(
+            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows);
+
+    /**
+     * Joins two streams.
+     *
+     * @param how the serdes, the names and the stores of the join
+     */
+    <O, R> KStream<K, R> outerJoin(
+            KStream<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how);
+
+    /**
+     * Joins two streams.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <O, R> KStream<K, R> outerJoin(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows);
+
+    /**
+     * Joins two streams.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param how the serdes, the names and the stores of the join
+     */
+    <O, R> KStream<K, R> outerJoin(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how);
+
+    /**
+     * Joins each record with the table's current value for its key. Records without a match are dropped.
+     *
+     * <pre>{@code
+     * orders.join(customers, (order, customer) -> order + customer)
+     * }</pre>
+     */
+    <O, R> KStream<K, R> join(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the table's current value for its key.
+     *
+     * @param how the serdes, the name and the grace period of the join
+     */
+    <O, R> KStream<K, R> join(
+            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how);
+
+    /**
+     * Joins each record with the table's current value for its key.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <O, R> KStream<K, R> join(
+            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the table's current value for its key.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param how the serdes, the name and the grace period of the join
+     */
+    <O, R> KStream<K, R> join(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how);
+
+    /**
+     * Joins each record with the table's current value for its key, or with null.
+     *
+     * <pre>{@code
+     * orders.leftJoin(customers, (order, customer) -> order + customer)
+     * }</pre>
+     */
+    <O, R> KStream<K, R> leftJoin(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the table's current value for its key, or with null.
+     *
+     * @param how the serdes, the name and the grace period of the join
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how);
+
+    /**
+     * Joins each record with the table's current value for its key, or with null.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the table's current value for its key, or with null.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param how the serdes, the name and the grace period of the join
+     */
+    <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns. Records without a match
+     * are dropped.
+     *
+     * <pre>{@code
+     * orders.join(items, (id, order) -> order.item(), (order, item) -> order + item)
+     * }</pre>
+     */
+    <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns.
+     *
+     * @param named the name of the operator
+     */
+    <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param named the name of the operator
+     */
+    <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Named named);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns.
+     *
+     * @param joiner also receives the key of the record and that of the table
+     */
+    <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns.
+     *
+     * @param joiner also receives the key of the record and that of the table
+     * @param named the name of the operator
+     */
+    <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
+            Named named);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
+     *
+     * <pre>{@code
+     * orders.leftJoin(items, (id, order) -> order.item(), (order, item) -> order + item)
+     * }</pre>
+     */
+    <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
+     *
+     * @param named the name of the operator
+     */
+    <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
+     *
+     * @param joiner also receives the key, which it must not change
+     */
+    <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
+     *
+     * @param joiner also receives the key, which it must not change
+     * @param named the name of the operator
+     */
+    <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Named named);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
+     *
+     * @param joiner also receives the key of the record and that of the table
+     */
+    <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
+     *
+     * @param joiner also receives the key of the record and that of the table
+     * @param named the name of the operator
+     */
+    <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
+            Named named);
+
+    /**
+     * Forwards each record when the wall clock has passed its timestamp by {@code delay}. The record waits in a state
+     * store and keeps its timestamp and headers, so that later windows need a grace period of the same length. Kafka
+     * Streams does not have this method.
+     *
+     * <pre>{@code
+     * signups.delay(Duration.ofDays(1)).to("reminders")
+     * }</pre>
+     */
+    KStream<K, V> delay(Duration delay);
+
+    /**
+     * Forwards each record when the wall clock has passed its timestamp by {@code delay}. Kafka Streams does not have
+     * this method.
+     *
+     * @param held the name and the serdes of the store in which records wait
+     */
+    KStream<K, V> delay(Duration delay, Held<K, V> held);
+
+    /**
+     * Forwards each record at the wall-clock time that the function returns, or at once for null. The record waits in
+     * a state store. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * visits.delayUntil((id, visit) -> visit.begins())
+     * }</pre>
+     */
+    KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time);
+
+    /**
+     * Forwards each record at the wall-clock time that the function returns, or at once for null. Kafka Streams does
+     * not have this method.
+     *
+     * @param held the name and the serdes of the store in which records wait
+     */
+    KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time, Held<K, V> held);
+
+    /**
+     * Retries the next operator later for records at which it throws an exception. Other records are processed in the
+     * meantime. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * orders.retry(Retry.after(Duration.ofSeconds(1))).mapValues(order -> bank.charge(order))
+     * }</pre>
+     */
+    RetriedKStream<K, V> retry(Retry how);
+
+    /**
+     * Retries the next operator later for records at which it throws an exception. Kafka Streams does not have this
+     * method.
+     *
+     * @param held the name and the serdes of the store in which records wait
+     */
+    RetriedKStream<K, V> retry(Retry how, Held<K, V> held);
+}

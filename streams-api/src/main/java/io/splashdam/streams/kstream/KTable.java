@@ -1,0 +1,564 @@
+package io.splashdam.streams.kstream;
+
+import io.splashdam.streams.KeyValue;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Represents a table, which holds the latest value of each key. A null value deletes its key. By default, a table with
+ * a store forwards only the last change of each key per commit.
+ *
+ * <p>Not thread-safe. Each call adds nodes to the topology; no record is processed until the application runs.
+ */
+public interface KTable<K, V> {
+    /**
+     * Returns the table's changes as a stream. A deletion has a null value.
+     *
+     * <pre>{@code
+     * counts.toStream().to("counts")
+     * }</pre>
+     */
+    KStream<K, V> toStream();
+
+    /**
+     * Returns the table's changes as a stream.
+     *
+     * @param named the name of the operator
+     */
+    KStream<K, V> toStream(Named named);
+
+    /**
+     * Returns the table's changes as a stream with new keys.
+     *
+     * <pre>{@code
+     * counts.toStream((word, count) -> count)
+     * }</pre>
+     */
+    <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector);
+
+    /**
+     * Returns the table's changes as a stream with new keys.
+     *
+     * @param named the name of the operator
+     */
+    <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named);
+
+    /**
+     * Keeps the rows for which the predicate is true. Other rows are forwarded as deletions.
+     *
+     * <pre>{@code
+     * counts.filter((word, count) -> count > 1)
+     * }</pre>
+     */
+    KTable<K, V> filter(Predicate<? super K, ? super V> predicate);
+
+    /**
+     * Keeps the rows for which the predicate is true.
+     *
+     * @param named the name of the operator
+     */
+    KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Named named);
+
+    /**
+     * Keeps the rows for which the predicate is true.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized);
+
+    /**
+     * Keeps the rows for which the predicate is true.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Named named, Materialized<K, V, ?> materialized);
+
+    /**
+     * Drops the rows for which the predicate is true.
+     *
+     * <pre>{@code
+     * counts.filterNot((word, count) -> count == 1)
+     * }</pre>
+     */
+    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate);
+
+    /**
+     * Drops the rows for which the predicate is true.
+     *
+     * @param named the name of the operator
+     */
+    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named);
+
+    /**
+     * Drops the rows for which the predicate is true.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized);
+
+    /**
+     * Drops the rows for which the predicate is true.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named, Materialized<K, V, ?> materialized);
+
+    /**
+     * Replaces each value. The mapper is not called for deletions.
+     *
+     * <pre>{@code
+     * counts.mapValues(count -> "" + count)
+     * }</pre>
+     */
+    <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper);
+
+    /**
+     * Replaces each value.
+     *
+     * @param named the name of the operator
+     */
+    <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named);
+
+    /**
+     * Replaces each value.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized);
+
+    /**
+     * Replaces each value.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R> KTable<K, R> mapValues(
+            ValueMapper<? super V, ? extends R> mapper, Named named, Materialized<K, R, ?> materialized);
+
+    /**
+     * Replaces each value.
+     *
+     * @param mapper also receives the key, which it must not change
+     */
+    <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper);
+
+    /**
+     * Replaces each value.
+     *
+     * @param mapper also receives the key, which it must not change
+     * @param named the name of the operator
+     */
+    <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Named named);
+
+    /**
+     * Replaces each value.
+     *
+     * @param mapper also receives the key, which it must not change
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized);
+
+    /**
+     * Replaces each value.
+     *
+     * @param mapper also receives the key, which it must not change
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper,
+            Named named,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Replaces each value with a transformer, which can use state stores. It is also called for deletions, and may be
+     * called more than once for a change.
+     *
+     * <pre>{@code
+     * users.transformValues(Enrich::new, "visits")
+     * }</pre>
+     *
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            String... stateStoreNames);
+
+    /**
+     * Replaces each value with a transformer, which can use state stores.
+     *
+     * @param named the name of the operator
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Named named,
+            String... stateStoreNames);
+
+    /**
+     * Replaces each value with a transformer, which can use state stores.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Materialized<K, R, ?> materialized,
+            String... stateStoreNames);
+
+    /**
+     * Replaces each value with a transformer, which can use state stores.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     * @param named the name of the operator
+     * @param stateStoreNames the state stores that it uses, which must have been added
+     */
+    <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Materialized<K, R, ?> materialized,
+            Named named,
+            String... stateStoreNames);
+
+    /**
+     * Groups the rows by a new key.
+     *
+     * <pre>{@code
+     * users.groupBy((id, user) -> KeyValue.pair(user.city(), id))
+     * }</pre>
+     */
+    <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector);
+
+    /**
+     * Groups the rows by a new key.
+     *
+     * @param grouped the serdes and the name of the repartition topic
+     */
+    <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector,
+            Grouped<L, R> grouped);
+
+    /**
+     * Holds changes back, so that only the last of several is forwarded.
+     *
+     * <pre>{@code
+     * counts.suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()))
+     * }</pre>
+     */
+    KTable<K, V> suppress(Suppressed<? super K> suppressed);
+
+    /** Returns the name under which the table can be queried, or null if it has no such store. */
+    @Nullable
+    String queryableStoreName();
+
+    /**
+     * Joins the rows of both tables that have the same key.
+     *
+     * <pre>{@code
+     * users.join(cities, (user, city) -> user + city)
+     * }</pre>
+     */
+    <O, R> KTable<K, R> join(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins the rows of both tables that have the same key.
+     *
+     * @param named the name of the operator
+     */
+    <O, R> KTable<K, R> join(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named);
+
+    /**
+     * Joins the rows of both tables that have the same key.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <O, R> KTable<K, R> join(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins the rows of both tables that have the same key.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <O, R> KTable<K, R> join(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that has the same key, or with null.
+     *
+     * <pre>{@code
+     * users.leftJoin(cities, (user, city) -> user + city)
+     * }</pre>
+     */
+    <O, R> KTable<K, R> leftJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins each row with the row of the other table that has the same key, or with null.
+     *
+     * @param named the name of the operator
+     */
+    <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named);
+
+    /**
+     * Joins each row with the row of the other table that has the same key, or with null.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that has the same key, or with null.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins the rows of both tables by key. A missing row is joined as null.
+     *
+     * <pre>{@code
+     * users.outerJoin(cities, (user, city) -> user + " " + city)
+     * }</pre>
+     */
+    <O, R> KTable<K, R> outerJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+
+    /**
+     * Joins the rows of both tables by key.
+     *
+     * @param named the name of the operator
+     */
+    <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named);
+
+    /**
+     * Joins the rows of both tables by key.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins the rows of both tables by key.
+     *
+     * @param named the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213). The tables may have
+     * different numbers of partitions.
+     *
+     * <pre>{@code
+     * orders.join(customers, Order::customer, (order, customer) -> order + customer)
+     * }</pre>
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param how the name and the partitioners of the join
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param how the name and the partitioners of the join
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     * @param how the name and the partitioners of the join
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     * @param how the name and the partitioners of the join
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * <pre>{@code
+     * orders.leftJoin(customers, Order::customer, (order, customer) -> order + customer)
+     * }</pre>
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param how the name and the partitioners of the join
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param how the name and the partitioners of the join
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     * @param how the name and the partitioners of the join
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            Materialized<K, R, ?> materialized);
+
+    /**
+     * Joins each row with the row of the other table that its foreign key refers to, or with null.
+     *
+     * @param foreignKey receives the key and the value, and returns the foreign key
+     * @param how the name and the partitioners of the join
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized);
+}

@@ -1,0 +1,136 @@
+package io.splashdam.streams.kstream;
+
+import java.util.function.Consumer;
+
+/**
+ * Represents a stream whose records are grouped by key and time window. Records without a key, and records for closed
+ * windows, are dropped.
+ *
+ * <p>Not thread-safe. Each call adds nodes to the topology; no record is processed until the application runs.
+ */
+public interface TimeWindowedKStream<K, V> {
+    /**
+     * Sets when results are forwarded.
+     *
+     * <pre>{@code
+     * windowed.emitStrategy(EmitStrategy.onWindowClose())
+     * }</pre>
+     */
+    TimeWindowedKStream<K, V> emitStrategy(EmitStrategy strategy);
+
+    /**
+     * Passes the records for closed windows to a separate stream, within the same commit. They have the headers of
+     * {@link io.splashdam.engine.operator.LateRecords}. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * windowed.withLateRecords(late -> late.to("late"))
+     * }</pre>
+     */
+    TimeWindowedKStream<K, V> withLateRecords(Consumer<KStream<K, V>> records);
+
+    /**
+     * Writes the records for closed windows to a topic, which must exist. Kafka Streams does not have this method.
+     */
+    TimeWindowedKStream<K, V> withLateRecords(String topic);
+
+    /**
+     * Counts the records of each key and window.
+     *
+     * <pre>{@code
+     * grouped.count(Materialized.as("counts"))
+     * }</pre>
+     */
+    KTable<Windowed<K>, Long> count();
+
+    /**
+     * Counts the records of each key and window.
+     *
+     * @param operator the name of the operator
+     */
+    KTable<Windowed<K>, Long> count(Named operator);
+
+    /**
+     * Counts the records of each key and window.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<Windowed<K>, Long> count(Materialized<K, Long, ?> materialized);
+
+    /**
+     * Counts the records of each key and window.
+     *
+     * @param operator the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<Windowed<K>, Long> count(Named operator, Materialized<K, Long, ?> materialized);
+
+    /**
+     * Combines the values of each key and window into one value of the same type.
+     *
+     * <pre>{@code
+     * grouped.reduce(Math::max)
+     * }</pre>
+     */
+    KTable<Windowed<K>, V> reduce(Reducer<V> reducer);
+
+    /**
+     * Combines the values of each key and window into one value of the same type.
+     *
+     * @param operator the name of the operator
+     */
+    KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Named operator);
+
+    /**
+     * Combines the values of each key and window into one value of the same type.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Materialized<K, V, ?> materialized);
+
+    /**
+     * Combines the values of each key and window into one value of the same type.
+     *
+     * @param operator the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Named operator, Materialized<K, V, ?> materialized);
+
+    /**
+     * Aggregates the records of each key and window. The initializer returns the first aggregate.
+     *
+     * <pre>{@code
+     * grouped.aggregate(() -> 0L, (key, value, sum) -> sum + value)
+     * }</pre>
+     */
+    <A> KTable<Windowed<K>, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator);
+
+    /**
+     * Aggregates the records of each key and window.
+     *
+     * @param operator the name of the operator
+     */
+    <A> KTable<Windowed<K>, A> aggregate(
+            Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator, Named operator);
+
+    /**
+     * Aggregates the records of each key and window.
+     *
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <A> KTable<Windowed<K>, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> aggregator,
+            Materialized<K, A, ?> materialized);
+
+    /**
+     * Aggregates the records of each key and window.
+     *
+     * @param operator the name of the operator
+     * @param materialized the name, serdes and changelog of the result's store
+     */
+    <A> KTable<Windowed<K>, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> aggregator,
+            Named operator,
+            Materialized<K, A, ?> materialized);
+}

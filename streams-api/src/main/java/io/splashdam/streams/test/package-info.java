@@ -1,0 +1,7 @@
+/**
+ * The records that tests exchange with a {@link io.splashdam.streams.TopologyTestDriver}. Used by the test's thread.
+ */
+@NullMarked
+package io.splashdam.streams.test;
+
+import org.jspecify.annotations.NullMarked;
