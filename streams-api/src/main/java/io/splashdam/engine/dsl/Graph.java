@@ -2,6 +2,7 @@ package io.splashdam.engine.dsl;
 
 import io.splashdam.engine.operator.DropNullKeys;
 import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.operator.WatermarkSource;
 import io.splashdam.engine.operator.table.TableRequirements;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serde;
@@ -47,6 +49,10 @@ public final class Graph {
     private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
     private final Map<String, String> sourceOfRepartition = new HashMap<>();
     private final Map<String, BuiltInStoreBuilder<?>> added = new HashMap<>();
+
+    /** The nodes before a left or outer join. Stream threads read it when they create tasks. */
+    private final Set<String> beforeLeftJoins = ConcurrentHashMap.newKeySet();
+
     private int index;
 
     public TopologyBuilder builder() {
@@ -218,23 +224,33 @@ public final class Graph {
             @Nullable RowPartitioner partitioner) {
         String topic = prefix.endsWith(REPARTITION_SUFFIX) ? prefix : prefix + REPARTITION_SUFFIX;
         String present = sourceOfRepartition.get(topic);
-        if (present != null && isShared) {
-            return present;
-        }
+
         String sink =
                 newName("KSTREAM-SINK-"); // the numbers are used up even where names are given: Kafka Streams does so
         String filter = newName("KSTREAM-FILTER-");
         String source = newName("KSTREAM-SOURCE-");
+        if (present != null && isShared) {
+            return present;
+        }
         if (!GENERATED.matcher(topic).matches()) {
             sink = topic + "-sink";
             filter = topic + "-filter";
             source = topic + "-source";
         }
         builder.addRepartition(new Repartition(topic, partitions, false));
-        addProcessor(filter, parent, DropNullKeys.factory());
+        String filterName = filter;
+        OperatorFactory byNeed = OperatorFactory.withoutUserCode(
+                context -> (beforeLeftJoins.contains(filterName) ? PassThrough.factory() : DropNullKeys.factory())
+                        .create(context));
+        addProcessor(filter, parent, byNeed);
         builder.add(new SinkNode(sink, List.of(filter), topic, keySerde, valueSerde, partitioner, null));
         builder.add(new SourceNode(source, List.of(topic), keySerde, valueSerde, null));
         sourceOfRepartition.put(topic, source);
         return source;
+    }
+
+    /** Keeps records without a key in all repartitionings before a left or outer join, which joins them (KIP-962). */
+    void keepNullKeysBefore(String join) {
+        beforeLeftJoins.addAll(builder.upstreamOf(join));
     }
 }

@@ -109,6 +109,9 @@ final class StreamStreamJoins<K, V1, V2, R> {
                 waiting == null ? List.of(leftSide.store()) : List.of(leftSide.store(), waiting)));
         graph.add(new ProcessorNode(merge, List.of(joinThis, joinOther), PassThrough.factory(), List.of()));
         graph.builder().join(merge, left, right);
+        if (isLeftOuter || isRightOuter) {
+            graph.keepNullKeysBefore(merge);
+        }
         return merge;
     }
 

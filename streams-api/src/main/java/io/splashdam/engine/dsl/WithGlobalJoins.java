@@ -145,6 +145,9 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
                         (streamKey, left, right) ->
                                 join.apply(streamKey, needsMappedKey ? key.apply(streamKey, left) : null, left, right)),
                 List.of()));
+        if (isLeft) {
+            graph.keepNullKeysBefore(name);
+        }
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 }

@@ -129,7 +129,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
         String left = hasNewKeys
                 ? graph.repartition(
                         how.named() != null ? how.named().name() + "-left" : node,
-                        false,
+                        how.named() == null,
                         node,
                         how.keySerde() != null ? how.keySerde() : keySerde,
                         how.valueSerde() != null ? how.valueSerde() : valueSerde)
@@ -137,7 +137,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
         String right = other.hasNewKeys
                 ? graph.repartition(
                         how.named() != null ? how.named().name() + "-right" : other.node,
-                        false,
+                        how.named() == null,
                         other.node,
                         how.keySerde() != null ? how.keySerde() : other.keySerde,
                         how.otherValueSerde() != null ? how.otherValueSerde() : other.valueSerde)

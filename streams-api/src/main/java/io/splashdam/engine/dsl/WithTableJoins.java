@@ -88,7 +88,7 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
         String parent = hasNewKeys
                 ? graph.repartition(
                         how.named() != null ? how.named().name() : node,
-                        false,
+                        how.named() == null,
                         node,
                         keys,
                         how.valueSerde() != null ? how.valueSerde() : valueSerde)
@@ -113,6 +113,9 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
         }
         graph.add(new ProcessorNode(name, List.of(parent), operator, stores));
         graph.builder().join(name, parent, table.node());
+        if (isLeft) {
+            graph.keepNullKeysBefore(name);
+        }
         return new DslStream<>(graph, name, keys, null, false);
     }
 

@@ -217,4 +217,26 @@ public final class TopologyBuilder {
     public TopologyGraph graph() {
         return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors);
     }
+
+    /** Returns the names of a node and of all nodes whose records reach it, also through repartition topics. */
+    public Set<String> upstreamOf(String node) {
+        Set<String> found = new LinkedHashSet<>();
+        addUpstream(node, found);
+        return found;
+    }
+
+    private void addUpstream(String name, Set<String> found) {
+        TopologyNode node = nodes.get(name);
+        if (node == null || !found.add(name)) {
+            return;
+        }
+        node.parents().forEach(parent -> addUpstream(parent, found));
+        if (node instanceof SourceNode source && source.topics().stream().anyMatch(repartitions::containsKey)) {
+            for (TopologyNode other : nodes.values()) {
+                if (other instanceof SinkNode sink && source.topics().contains(sink.topic())) {
+                    addUpstream(sink.name(), found);
+                }
+            }
+        }
+    }
 }
