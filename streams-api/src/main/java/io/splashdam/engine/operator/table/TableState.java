@@ -18,6 +18,8 @@ import io.splashdam.state.VersionedStore;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,9 @@ public final class TableState {
     private int[] slots = new int[RecordBatch.FULL_RECORDS];
     private long streamTimeMs = Long.MIN_VALUE;
 
+    /** The timestamps of the deletions since the last commit, by slot. All operators that write the store share them. */
+    private final Map<Integer, Long> deletedAtMs;
+
     TableState(OperatorContext context, AggregateStore store, TableRequirements requirements) {
         this.store = context.store(store.name());
         this.expiry = expiry(context, this.store);
@@ -74,6 +79,7 @@ public final class TableState {
         this.taskProgress = context.progress();
         this.isCaching = context.isCaching() && store.isCached() && versions == null;
         this.isOldValueSent = requirements.isOldValueRequired();
+        this.deletedAtMs = context.shared("deletions of " + store.name(), HashMap::new);
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
         }
@@ -156,6 +162,7 @@ public final class TableState {
         long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
         copyOldValue(slot);
         store.delete(slot);
+        deletedAtMs.remove(slot);
         if (!isCaching) {
             add(slot, true);
             addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
@@ -223,7 +230,7 @@ public final class TableState {
             return;
         }
         if (next == null) {
-            store.delete(slot);
+            delete(slot, timestampMs);
             return;
         }
         value.clear();
@@ -245,13 +252,20 @@ public final class TableState {
             return;
         }
         if (from.isNull(row)) {
-            store.delete(slot);
+            delete(slot, timestampMs);
             return;
         }
         value.clear();
         value.writeLong(timestampMs);
         from.serialize(row, valueSerde, value);
         store.put(slot, value.array(), 0, value.size());
+    }
+
+    private void delete(int slot, long timestampMs) {
+        store.delete(slot);
+        if (isCaching) {
+            deletedAtMs.put(slot, timestampMs);
+        }
     }
 
     /** Stores a version for the key of a slot. The slot itself does not change if the key has a later version. */
@@ -369,6 +383,7 @@ public final class TableState {
             }
             output.forward(out);
         }
+        deletedAtMs.clear();
         clear();
     }
 
@@ -381,8 +396,10 @@ public final class TableState {
         byte[] replaced = isOldValueSent ? store.committedValue(slot) : null;
         add(slot, false);
         addOldValue(replaced, TIMESTAMP_BYTES, replaced == null ? 0 : replaced.length - TIMESTAMP_BYTES);
-        // A deleted entry has no timestamp any more, so stream time is used.
-        out.endRow(timestampMs(slot, streamTimeMs), OperatorFailure.NO_ORIGIN);
+        // The deletion of an expired row has no record, so stream time is used.
+        out.endRow(
+                isPresent ? timestampMs(slot, 0) : deletedAtMs.getOrDefault(slot, streamTimeMs),
+                OperatorFailure.NO_ORIGIN);
     }
 
     private void addOldValue(byte @Nullable [] bytes, int at, int length) {
