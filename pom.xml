@@ -31,6 +31,9 @@
     <module>log-broker</module>
     <module>state-store</module>
     <module>streams-api</module>
+    <module>streams-api/kafka-streams</module>
+    <module>streams-api/kafka-streams-test-utils</module>
+    <module>streams-api/drop-in</module>
     <module>streams-api/oracle</module>
     <module>connectors</module>
     <module>samples</module>
@@ -52,6 +55,9 @@
     <kafka.relocated.version>4.4.0-1</kafka.relocated.version>
     <kafka.quorum.relocated.version>4.4.0-1</kafka.quorum.relocated.version>
     <kafka.tools.version>4.3.1</kafka.tools.version>
+    <!-- The version whose API the relocated jars have, and the newest one whose examples are published. -->
+    <kafka.streams.version>4.4.0</kafka.streams.version>
+    <kafka.examples.version>4.3.1</kafka.examples.version>
     <kafka.clients.3.version>3.9.1</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>
@@ -82,6 +88,7 @@
     <spring.version>7.0.9</spring.version>
     <spring.junit.version>6.0.3</spring.junit.version>
     <spring.kafka.clients.version>4.2.1</spring.kafka.clients.version>
+    <micrometer.version>1.17.1</micrometer.version>
     <re2j.version>1.8</re2j.version>
     <hash4j.version>0.22.0</hash4j.version>
     <yammer.version>2.2.0</yammer.version>
@@ -150,6 +157,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-state-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>kafka-streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId><version>${project.version}</version></dependency>
@@ -371,6 +379,10 @@
                 <excludeArtifact>splashdam-log-broker</excludeArtifact>
                 <excludeArtifact>splashdam-junit-spring-test</excludeArtifact>
                 <excludeArtifact>splashdam-streams-oracle</excludeArtifact>
+                <excludeArtifact>splashdam-drop-in-test</excludeArtifact>
+                <!-- These two have no jars of sources and Javadoc yet, which Maven Central requires. -->
+                <excludeArtifact>kafka-streams</excludeArtifact>
+                <excludeArtifact>kafka-streams-test-utils</excludeArtifact>
                 <excludeArtifact>splashdam-samples</excludeArtifact>
                 <excludeArtifact>splashdam-spring-boot-sample</excludeArtifact>
                 <excludeArtifact>splashdam-perf</excludeArtifact>

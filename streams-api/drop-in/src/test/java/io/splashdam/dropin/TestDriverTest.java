@@ -1,0 +1,20 @@
+package io.splashdam.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.example.dropin.DriverPrograms;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the same compiled programs with the test drivers of both libraries. */
+class TestDriverTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"deletionInATableJoin", "serdeWithTopicsAndHeaders", "serdeOfAStore"})
+    void observesTheSameWithBothLibraries(String method) throws Exception {
+        Object expected = DriverPrograms.class.getMethod(method).invoke(null);
+
+        assertThat((List<?>) expected).isNotEmpty();
+        assertThat(Library.SPLASHDAM.call(DriverPrograms.class, method)).isEqualTo(expected);
+    }
+}

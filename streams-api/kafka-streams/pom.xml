@@ -1,0 +1,99 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.splashdam</groupId>
+    <artifactId>splashdam-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kafka-streams</artifactId>
+  <name>Splashdam :: streams-api :: kafka-streams</name>
+  <description>Splashdam's stream processing under the class names of Kafka Streams. It replaces org.apache.kafka:kafka-streams.</description>
+  <dependencies>
+    <!-- The packaged jar contains the classes of these three, so that its users do not need them. -->
+    <dependency>
+      <groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.splashdam</groupId><artifactId>splashdam-state-store</artifactId><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><scope>runtime</scope></dependency>
+    <!-- Kafka Streams brings it too, and applications rely on that. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>runtime</scope></dependency>
+  </dependencies>
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <!-- Without this, the next build would take the shaded jar of the previous one as its input. -->
+        <configuration><forceCreation>true</forceCreation></configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet><includes><include>io.splashdam:splashdam-*</include></includes></artifactSet>
+              <filters>
+                <filter>
+                  <artifact>io.splashdam:splashdam-streams-api</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>io/splashdam/embedded/**</exclude>
+                    <exclude>io/splashdam/picture/**</exclude>
+                    <exclude>io/splashdam/query/**</exclude>
+                    <exclude>io/splashdam/run/**</exclude>
+                    <exclude>io/splashdam/streams/TopologyTestDriver*</exclude>
+                    <exclude>io/splashdam/streams/Test*Topic*</exclude>
+                    <exclude>io/splashdam/streams/test/**</exclude>
+                    <exclude>io/splashdam/engine/testing/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.splashdam:splashdam-state-store</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.splashdam:splashdam-core</artifact>
+                  <includes>
+                    <include>io/splashdam/access/HttpUsers*</include>
+                    <include>io/splashdam/cluster/TopicPartition.class</include>
+                    <include>io/splashdam/cluster/security/ScramMechanism*</include>
+                    <include>io/splashdam/config/NearestKey*</include>
+                    <include>io/splashdam/config/NumericSetting*</include>
+                    <include>io/splashdam/config/Unit*</include>
+                    <include>io/splashdam/failure/**</include>
+                  </includes>
+                </filter>
+              </filters>
+              <!-- The first matching rule applies. The rules of kafka-streams and kafka-streams-test-utils must be equal. -->
+              <relocations>
+                <relocation><pattern>io.splashdam.streams</pattern><shadedPattern>org.apache.kafka.streams</shadedPattern></relocation>
+                <relocation><pattern>io.splashdam</pattern><shadedPattern>io.splashdam.relocated</shadedPattern></relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
