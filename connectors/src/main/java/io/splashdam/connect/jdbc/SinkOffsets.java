@@ -54,6 +54,11 @@ final class SinkOffsets {
             try {
                 execute("SELECT next_offset FROM " + sink.offsetTable() + " WHERE 1 = 0");
             } catch (SQLException isStillMissing) {
+                // The connection may have been lost in between, so that nothing is known about the table.
+                IOException second = SqlFailure.of(sink.database(), create, isStillMissing);
+                if (second instanceof RetriableFailure) {
+                    throw second;
+                }
                 failure.addSuppressed(isStillMissing);
                 throw failure;
             }
