@@ -161,9 +161,12 @@ class GrowthTest {
         try (var consumer = consumer();
                 var producer = producer()) {
             producer.initTransactions();
-            write(producer, consumer, "first");
-            producer.commitTransaction();
+            for (String word : List.of("before the committed offset", "after it")) {
+                write(producer, consumer, word);
+                producer.commitTransaction();
+            }
             pollUntilReceived(consumer, 1);
+            assertThat(received).containsExactly("after it");
         }
         for (int brokers = 2; brokers <= 4; brokers++) {
             cluster.start(brokers);
