@@ -105,7 +105,9 @@ public final class WindowStore {
             return -1;
         }
         index(bytes, at, length, startMs, 0);
-        return store.slot(composed, 0, compose(segment, bytes, at, length, startMs, 0));
+        // compose may replace the array, so it must be called before the array is read.
+        int size = compose(segment, bytes, at, length, startMs, 0);
+        return store.slot(composed, 0, size);
     }
 
     private int compose(long segment, byte[] bytes, int at, int length, long startMs, int number) {

@@ -61,6 +61,24 @@ class WindowedStoresTest {
     }
 
     @Test
+    void windowsOfLongKeysAreCounted() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(100)))
+                .count(Materialized.as("counts"));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            ReadOnlyWindowStore<String, Long> counts = driver.getWindowStore("counts");
+            for (int length = 1; length <= 300; length++) {
+                String key = "k".repeat(length);
+                in.pipeInput(key, "1", 10);
+                assertThat(counts.fetch(key, 0)).as("a key of %d bytes", length).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
     void sessionsAreFoundByKeyAndTime() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
