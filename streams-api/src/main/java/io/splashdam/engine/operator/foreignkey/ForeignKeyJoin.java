@@ -1,6 +1,8 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.join.StreamStreamJoin;
+import io.splashdam.engine.serde.Codec;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -20,4 +22,18 @@ public record ForeignKeyJoin(
         String store,
         BiFunction<@Nullable Object, Object, @Nullable Object> extractor,
         StreamStreamJoin.Joiner joiner,
-        boolean isLeft) {}
+        boolean isLeft) {
+    /**
+     * Gives the serdes of the left table a topic name of their own. A schema registry would refuse the types of both
+     * tables under one name. No topic of this name is created.
+     */
+    private static final String LEFT_SUFFIX = "-left";
+
+    Codec<?> leftKeyCodec(OperatorContext context) {
+        return context.keyCodec(store + LEFT_SUFFIX, keySerde);
+    }
+
+    Codec<?> leftValueCodec(OperatorContext context) {
+        return context.valueCodec(store + LEFT_SUFFIX, valueSerde);
+    }
+}

@@ -28,7 +28,7 @@ public final class ForeignTableJoin implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.subscriptions = new SubscriptionStore(context, join);
-        this.keySerde = context.keyCodec(join.store(), join.keySerde());
+        this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
         clear();
     }

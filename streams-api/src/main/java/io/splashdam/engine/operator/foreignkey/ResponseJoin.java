@@ -29,7 +29,7 @@ public final class ResponseJoin implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.table = table.open(context);
-        this.valueSerde = context.valueCodec(join.store(), join.valueSerde());
+        this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
         this.join = join;
     }

@@ -26,7 +26,7 @@ public final class SubscriptionJoin implements Operator {
     private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
         this.table = table.open(context);
-        this.keySerde = context.keyCodec(join.store(), join.keySerde());
+        this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
     }
 

@@ -36,8 +36,8 @@ public final class SubscriptionSender implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.partition = context.partition();
-        this.keySerde = context.keyCodec(join.store(), join.keySerde());
-        this.valueSerde = context.valueCodec(join.store(), join.valueSerde());
+        this.keySerde = join.leftKeyCodec(context);
+        this.valueSerde = join.leftValueCodec(context);
         this.foreignKeySerde = (Codec<Object>) context.keyCodec(join.store(), join.foreignKeySerde());
         this.extractor = join.extractor();
         this.isLeft = join.isLeft();

@@ -38,6 +38,9 @@ public final class StreamStreamJoin implements Operator {
     private final @Nullable WaitingRecords waiting;
     private final JoinTime time;
     private final Codec<?> keySerde;
+    /** Writes keys as the other side stores them. The bytes may differ, because a serde receives the store's topic. */
+    private final Codec<?> otherKeySerde;
+
     private final Codec<?> valueSerde;
     private final Codec<?> otherSerde;
     private final long beforeMs;
@@ -97,6 +100,7 @@ public final class StreamStreamJoin implements Operator {
         this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
         this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
+        this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
         this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
         this.otherSerde = context.valueCodec(plan.other().store(), plan.other().valueSerde());
         JoinWindows windows = plan.windows();
@@ -194,7 +198,7 @@ public final class StreamStreamJoin implements Operator {
         }
         for (int row = 0; row < in.count(); row++) {
             if (!in.values().isNull(row) && !in.keys().isNull(row)) {
-                readKey(in, row);
+                readKey(in, row, otherKeySerde);
                 long timestampMs = in.timestampMs(row);
                 others.find(
                         keyBytes,
@@ -209,9 +213,9 @@ public final class StreamStreamJoin implements Operator {
         others.entries().load();
     }
 
-    private void readKey(RecordBatch in, int row) {
+    private void readKey(RecordBatch in, int row, Codec<?> serde) {
         Column keys = in.keys();
-        if (keys.hasBytes(row, keySerde)) {
+        if (keys.hasBytes(row, serde)) {
             keyBytes = keys.bytes();
             keyAt = keys.at(row);
             keyLength = keys.length(row);
@@ -219,7 +223,7 @@ public final class StreamStreamJoin implements Operator {
         }
         in.currentRow(row);
         key.clear();
-        keys.serialize(row, keySerde, key);
+        keys.serialize(row, serde, key);
         keyBytes = key.array();
         keyAt = 0;
         keyLength = key.size();
@@ -236,7 +240,7 @@ public final class StreamStreamJoin implements Operator {
             int slot = found.slot(i);
             if (entries.isPresent(slot)) {
                 if (waiting != null && !hasMatched) {
-                    readKey(in, row);
+                    readKey(in, row, otherKeySerde);
                 }
                 hasMatched = true;
                 if (waiting != null) {
@@ -259,7 +263,7 @@ public final class StreamStreamJoin implements Operator {
             emit(in, row, in.keys().get(row), in.values().get(row), null, timestampMs);
         } else {
             time.addWaiting(timestampMs);
-            readKey(in, row);
+            readKey(in, row, keySerde);
             value.clear();
             in.values().serialize(row, valueSerde, value);
             waiting.add(
@@ -355,7 +359,7 @@ public final class StreamStreamJoin implements Operator {
 
     private void release(WaitingRecords.Waiting waited, @Nullable RecordBatch in, int row) {
         byte[] keyBytes = waited.key();
-        Object keyObject = keySerde.deserialize(keyBytes, 0, keyBytes.length);
+        Object keyObject = keySerdeOf(waited).deserialize(keyBytes, 0, keyBytes.length);
         Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;
         for (byte[] bytes : waited.values()) {
             Object value = serde.deserialize(bytes, 0, bytes.length);
@@ -372,6 +376,10 @@ public final class StreamStreamJoin implements Operator {
         }
     }
 
+    private Codec<?> keySerdeOf(WaitingRecords.Waiting waited) {
+        return waited.isLeft() == plan.isLeft() ? keySerde : otherKeySerde;
+    }
+
     /**
      * Reports a waiting record for which the joiner threw an exception. That record is skipped, not the one whose
      * arrival ended the wait.
@@ -381,7 +389,7 @@ public final class StreamStreamJoin implements Operator {
             throw cause;
         }
         alone.clear();
-        alone.keys().serde(keySerde);
+        alone.keys().serde(keySerdeOf(waited));
         alone.values().serde(serde);
         alone.keys().addBytes(waited.key(), 0, waited.key().length);
         alone.values().addBytes(valueBytes, 0, valueBytes.length);
