@@ -9,6 +9,11 @@
   </parent>
   <artifactId>splashdam-drop-in-test</artifactId>
   <name>Splashdam :: streams-api :: drop-in (tests only)</name>
+  <properties>
+    <!-- The module has only tests, and therefore no jar. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <!-- Not for the class path: so that the relocated jars are built before these tests run. -->
     <dependency>

@@ -11,6 +11,11 @@
   </parent>
   <artifactId>splashdam-streams-oracle</artifactId>
   <name>Splashdam :: streams-api :: oracle</name>
+  <properties>
+    <!-- The module has only tests, and therefore no jar. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><scope>test</scope></dependency>
