@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,6 +38,9 @@ public final class LocalController implements Controller {
     static final int PRODUCER_ID_BLOCK = 1000;
 
     private static final Logger log = LoggerFactory.getLogger(LocalController.class);
+
+    private static final Outcome NOT_RUNNING =
+            new Outcome(ErrorCode.BROKER_NOT_AVAILABLE, "The broker is starting or stopping.", null);
 
     private final Executor thread;
     private final MetadataQuorum quorum;
@@ -153,13 +157,17 @@ public final class LocalController implements Controller {
     @Override
     public CompletableFuture<Long> nextProducerId() {
         CompletableFuture<Long> future = new CompletableFuture<>();
-        thread.execute(() -> {
-            try {
-                future.complete(takeProducerId());
-            } catch (IOException | RuntimeException e) {
-                future.completeExceptionally(e);
-            }
-        });
+        try {
+            thread.execute(() -> {
+                try {
+                    future.complete(takeProducerId());
+                } catch (IOException | RuntimeException e) {
+                    future.completeExceptionally(e);
+                }
+            });
+        } catch (RejectedExecutionException stopped) {
+            future.completeExceptionally(stopped);
+        }
         return future;
     }
 
@@ -187,14 +195,18 @@ public final class LocalController implements Controller {
     private CompletableFuture<Outcome> change(
             boolean validateOnly, Supplier<MetadataDecision> decide, Supplier<@Nullable TopicImage> topic) {
         CompletableFuture<Outcome> future = new CompletableFuture<>();
-        thread.execute(() -> future.complete(run(validateOnly, decide, topic)));
+        try {
+            thread.execute(() -> future.complete(run(validateOnly, decide, topic)));
+        } catch (RejectedExecutionException stopped) {
+            future.complete(NOT_RUNNING);
+        }
         return future;
     }
 
     private Outcome run(boolean validateOnly, Supplier<MetadataDecision> decide, Supplier<@Nullable TopicImage> topic) {
         MetadataListener to = listener;
         if (to == null) {
-            return new Outcome(ErrorCode.BROKER_NOT_AVAILABLE, "The broker is starting or stopping.", null);
+            return NOT_RUNNING;
         }
         try {
             commitPendingUndos();
