@@ -42,7 +42,10 @@ public final class TopicReader {
         return latest;
     }
 
-    /** Calls {@code action} with every record from the log start to the end, partition by partition. */
+    /**
+     * Calls {@code action} with every record from the log start to the end, partition by partition. The serdes do not
+     * receive the headers of the records.
+     */
     public static <K, V> void forEach(
             Splashdam splashdam,
             String topic,
