@@ -30,6 +30,8 @@ public interface StoreBuilder<T extends StateStore> {
      * Deletes entries that have not been updated for {@code ttl} of event time. Throws an {@link
      * IllegalArgumentException} unless this is a timestamped key-value store. Kafka Streams does not have this
      * method.
+     *
+     * @throws UnsupportedOperationException if this builder is not one of {@link Stores}
      */
     default StoreBuilder<T> withTtl(Duration ttl) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support a time to live");
