@@ -3,19 +3,33 @@ package io.splashdam.streams;
 import io.splashdam.engine.topology.OffsetReset;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Specifies where a source starts if the application has no committed offset for a partition. Immutable. */
 public class AutoOffsetReset {
+    /** The duration of {@link #byDuration}. It is empty for the other policies. */
+    protected final Optional<Duration> duration;
+
     private final OffsetReset reset;
 
+    @SuppressWarnings("deprecation")
+    private final Topology.@Nullable AutoOffsetReset legacy;
+
     private AutoOffsetReset(OffsetReset reset) {
+        this(reset, Optional.empty(), null);
+    }
+
+    @SuppressWarnings("deprecation")
+    private AutoOffsetReset(OffsetReset reset, Optional<Duration> duration, Topology.@Nullable AutoOffsetReset legacy) {
         this.reset = reset;
+        this.duration = duration;
+        this.legacy = legacy;
     }
 
     /** Creates a copy. */
     protected AutoOffsetReset(AutoOffsetReset other) {
-        this(other.reset);
+        this(other.reset, other.duration, other.legacy);
     }
 
     /** Starts with the oldest record. */
@@ -35,7 +49,10 @@ public class AutoOffsetReset {
 
     /** Starts with the first record that is not older than a duration, which must not be negative (KIP-1106). */
     public static AutoOffsetReset byDuration(Duration duration) {
-        return new AutoOffsetReset(OffsetReset.byDurationMs(duration.toMillis()));
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("Duration cannot be negative");
+        }
+        return new AutoOffsetReset(OffsetReset.byDurationMs(duration.toMillis()), Optional.of(duration), null);
     }
 
     /** Converts a deprecated policy. Returns null for null. Kafka Streams does not have this method. */
@@ -44,7 +61,14 @@ public class AutoOffsetReset {
         if (policy == null) {
             return null;
         }
-        return policy == Topology.AutoOffsetReset.EARLIEST ? earliest() : latest();
+        OffsetReset reset = policy == Topology.AutoOffsetReset.EARLIEST ? OffsetReset.EARLIEST : OffsetReset.LATEST;
+        return new AutoOffsetReset(reset, Optional.empty(), policy);
+    }
+
+    /** Returns the policy that {@link #of} has converted, or null. Kafka Streams does not have this method. */
+    @SuppressWarnings("deprecation")
+    public Topology.@Nullable AutoOffsetReset legacy() {
+        return legacy;
     }
 
     /** Returns the engine's description of this policy. */

@@ -130,6 +130,28 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
                 currentOrOld(PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG), ProductionExceptionHandler.class);
     }
 
+    /**
+     * Creates and configures the handler of {@code default.deserialization.exception.handler}.
+     *
+     * @deprecated Use {@link #deserializationExceptionHandler}.
+     */
+    @Deprecated
+    public DeserializationExceptionHandler defaultDeserializationExceptionHandler() {
+        return getConfiguredInstance(
+                DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG, DeserializationExceptionHandler.class);
+    }
+
+    /**
+     * Creates and configures the handler of {@code default.production.exception.handler}.
+     *
+     * @deprecated Use {@link #productionExceptionHandler}.
+     */
+    @Deprecated
+    public ProductionExceptionHandler defaultProductionExceptionHandler() {
+        return getConfiguredInstance(
+                DEFAULT_PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG, ProductionExceptionHandler.class);
+    }
+
     /** Creates and configures the processing exception handler. */
     public ProcessingExceptionHandler processingExceptionHandler() {
         return getConfiguredInstance(PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG, ProcessingExceptionHandler.class);

@@ -11,8 +11,9 @@ import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
-import io.splashdam.engine.task.FailurePlace;
 import io.splashdam.streams.errors.DeadLetter;
+import io.splashdam.streams.errors.ErrorHandlerContext;
+import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;
 import java.util.function.Predicate;
@@ -123,7 +124,8 @@ public final class Retrying implements Operator, OperatorFailureHandler {
 
     private void writeDeadLetter(String operator, RecordBatch in, int row, RuntimeException cause) {
         Origin origin = origin(in, row);
-        FailurePlace place = new FailurePlace(
+        ErrorHandlerContext place = new DefaultErrorHandlerContext(
+                null,
                 origin == null ? null : origin.topic(),
                 origin == null ? -1 : origin.partition(),
                 origin == null ? -1 : origin.offset(),

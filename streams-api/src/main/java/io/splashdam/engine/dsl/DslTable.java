@@ -6,6 +6,7 @@ import io.splashdam.engine.operator.table.TableMap;
 import io.splashdam.engine.operator.table.TableRegroup;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableTransform;
+import io.splashdam.engine.processor.TransformerContext;
 import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.StoreSerdes;

@@ -82,7 +82,9 @@ final class StreamStreamJoins<K, V1, V2, R> {
                 rightSuffix,
                 keys,
                 how.otherValueSerde() != null ? how.otherValueSerde() : rightSerdes.value());
-        String waiting = isLeftOuter || isRightOuter ? addWaiting(leftGenerated, keys, leftSide) : null;
+        String waiting = (isLeftOuter || isRightOuter) && windows.waitsForMatches()
+                ? addWaiting(leftGenerated, keys, leftSide)
+                : null;
         graph.add(new ProcessorNode(
                 leftBuffer,
                 List.of(left),

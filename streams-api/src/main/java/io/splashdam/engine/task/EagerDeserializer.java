@@ -1,5 +1,6 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.UnreadableRecord;
@@ -12,7 +13,7 @@ import java.util.BitSet;
  * <p>Owned by the task's thread.
  */
 final class EagerDeserializer {
-    private final String source;
+    private final OperatorContext source;
     private final FailurePolicy policy;
     private final TaskProgress taskProgress;
     private final boolean isValueCopied;
@@ -20,7 +21,7 @@ final class EagerDeserializer {
     private final RecordBatch good = new RecordBatch();
 
     /** @param isValueCopied false if the values were not copied and are never read */
-    EagerDeserializer(String source, FailurePolicy policy, TaskProgress taskProgress, boolean isValueCopied) {
+    EagerDeserializer(OperatorContext source, FailurePolicy policy, TaskProgress taskProgress, boolean isValueCopied) {
         this.source = source;
         this.policy = policy;
         this.taskProgress = taskProgress;

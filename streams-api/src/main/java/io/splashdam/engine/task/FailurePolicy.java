@@ -1,16 +1,20 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.UnreadableRecord;
+import io.splashdam.engine.processor.TransformerContext;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
+import io.splashdam.streams.processor.ProcessorContext;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.Record;
 import java.util.HashMap;
@@ -69,8 +73,9 @@ final class FailurePolicy implements OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleUnreadable(String source, RecordBatch in, int row, UnreadableRecord cause) {
-        ErrorHandlerContext context = describe(source, in, row);
+    void handleUnreadable(OperatorContext node, RecordBatch in, int row, UnreadableRecord cause) {
+        String source = node.name();
+        ErrorHandlerContext context = describe(source, in, row, TransformerContext.at(node, in, row));
         byte[] key = context.sourceRawKey();
         byte[] value = context.sourceRawValue();
         ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
@@ -202,11 +207,16 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     /** Describes the failed row by the source record from which it was made. */
     private ErrorHandlerContext describe(String operator, RecordBatch in, int row) {
+        return describe(operator, in, row, null);
+    }
+
+    private ErrorHandlerContext describe(String operator, RecordBatch in, int row, @Nullable ProcessorContext task) {
         RecordBatch source = taskProgress.currentBatch();
         int read = source == null ? -1 : source.rowOf(in.origin(row));
         // A table or a join has held the record back, so its source record is no longer available.
         if (source == null || read < 0) {
-            return new FailurePlace(
+            return new DefaultErrorHandlerContext(
+                    task,
                     null,
                     -1,
                     -1,
@@ -217,7 +227,8 @@ final class FailurePolicy implements OperatorFailureHandler {
                     in.keys().copyOfBytes(row),
                     in.values().copyOfBytes(row));
         }
-        return new FailurePlace(
+        return new DefaultErrorHandlerContext(
+                task,
                 taskProgress.topic(),
                 taskProgress.partition(),
                 taskProgress.offset(in.origin(row)),
@@ -230,7 +241,8 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     private ErrorHandlerContext describePunctuation(String operator) {
-        return new FailurePlace(null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null);
+        return new DefaultErrorHandlerContext(
+                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null);
     }
 
     private void skip(List<ProducerRecord<byte[], byte[]>> deadLetters) {

@@ -6,6 +6,7 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.Punctuations;
 import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.operator.RowTimestampExtractor;
@@ -214,7 +215,7 @@ public final class TaskBuilder {
                         topicInLog,
                         partition,
                         needsProgress(),
-                        isEager ? new EagerDeserializer(source.name(), policy, taskProgress, !isValueless) : null,
+                        isEager ? new EagerDeserializer(contextOf(source), policy, taskProgress, !isValueless) : null,
                         policy.failureHandler() != null || isEager),
                 keyCodec,
                 valueCodec,
@@ -223,6 +224,12 @@ public final class TaskBuilder {
                         source.timestampExtractor() instanceof RowTimestampExtractor times ? times : null),
                 source.watermarks(),
                 isOfChanges ? new ChangeCodec() : null);
+    }
+
+    /** Returns the context for the exception handler of a source, which is connected to no store. */
+    private OperatorContext contextOf(SourceNode source) {
+        return new Context(
+                new ProcessorNode(source.name(), List.of(source.name()), PassThrough.factory(), List.of()), null);
     }
 
     /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */

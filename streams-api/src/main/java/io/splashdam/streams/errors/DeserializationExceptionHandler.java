@@ -1,5 +1,7 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
+import io.splashdam.streams.processor.ProcessorContext;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -25,13 +27,26 @@ public interface DeserializationExceptionHandler extends Configurable {
     }
 
     /**
-     * Handles a record that cannot be deserialized.
+     * Handles a record that cannot be deserialized. By default, it calls the method with a {@link ProcessorContext}.
      *
      * @deprecated Implement {@link #handleError}.
      */
     @Deprecated
     default DeserializationHandlerResponse handle(
             ErrorHandlerContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
+        return handle(
+                context instanceof DefaultErrorHandlerContext place ? place.taskContext() : null, record, exception);
+    }
+
+    /**
+     * Handles a record that cannot be deserialized.
+     *
+     * @param context the context of the task; null only if the application calls the handler itself
+     * @deprecated Implement {@link #handleError}.
+     */
+    @Deprecated
+    default DeserializationHandlerResponse handle(
+            @Nullable ProcessorContext context, ConsumerRecord<byte[], byte[]> record, Exception exception) {
         throw new UnsupportedOperationException(getClass().getName() + " must implement handleError");
     }
 

@@ -19,6 +19,14 @@ public class Consumed<K, V> {
     protected @Nullable TimestampExtractor timestampExtractor;
     protected @Nullable AutoOffsetReset resetPolicy;
     protected @Nullable String processorName;
+    /**
+     * The offset reset policy, if it was given with the deprecated type.
+     *
+     * @deprecated Use the field {@code resetPolicy}.
+     */
+    @Deprecated
+    protected Topology.@Nullable AutoOffsetReset legacyResetPolicy;
+
     private @Nullable Watermarks watermarks;
 
     private Consumed(
@@ -34,6 +42,7 @@ public class Consumed<K, V> {
         this.resetPolicy = resetPolicy;
         this.processorName = processorName;
         this.watermarks = watermarks;
+        this.legacyResetPolicy = resetPolicy == null ? null : resetPolicy.legacy();
     }
 
     /** Creates a copy. */

@@ -20,14 +20,18 @@ public class JoinWindows extends Windows<Window> {
     /** How much later a record of the other stream may be, in milliseconds. */
     public final long afterMs;
 
+    /** False if a left or outer join emits a record without a match at once (KAFKA-10847). */
+    protected final boolean enableSpuriousResultFix;
+
     private final long graceMs;
 
     /** Creates a copy. */
     protected JoinWindows(JoinWindows other) {
-        this(other.beforeMs, other.afterMs, other.graceMs);
+        this(other.beforeMs, other.afterMs, other.graceMs, other.enableSpuriousResultFix);
     }
 
-    private JoinWindows(long beforeMs, long afterMs, long graceMs) {
+    private JoinWindows(long beforeMs, long afterMs, long graceMs, boolean enableSpuriousResultFix) {
+        this.enableSpuriousResultFix = enableSpuriousResultFix;
         this.beforeMs = beforeMs;
         this.afterMs = afterMs;
         this.graceMs = graceMs;
@@ -50,7 +54,43 @@ public class JoinWindows extends Windows<Window> {
      */
     public static JoinWindows ofTimeDifferenceAndGrace(Duration timeDifference, Duration afterWindowEnd) {
         long differenceMs = ms(timeDifference, "timeDifference");
-        return new JoinWindows(differenceMs, differenceMs, ms(afterWindowEnd, "afterWindowEnd"));
+        return new JoinWindows(differenceMs, differenceMs, ms(afterWindowEnd, "afterWindowEnd"), true);
+    }
+
+    /**
+     * Joins records whose timestamps differ by at most {@code timeDifference}. The grace period is 24 hours minus the
+     * size of the window. Left and outer joins emit a record without a match at once, even if a match arrives later.
+     *
+     * @deprecated Use {@link #ofTimeDifferenceAndGrace}, which emits such a record only when its window has closed.
+     */
+    @Deprecated
+    public static JoinWindows of(Duration timeDifference) {
+        long differenceMs = ms(timeDifference, "timeDifference");
+        long graceMs = Math.max(0, DEPRECATED_DEFAULT_24_HR_GRACE_PERIOD - 2 * differenceMs);
+        return new JoinWindows(differenceMs, differenceMs, graceMs, false);
+    }
+
+    /**
+     * Returns windows with another grace period.
+     *
+     * @throws IllegalStateException if these windows were not created by {@link #of}
+     * @deprecated Use {@link #ofTimeDifferenceAndGrace}.
+     */
+    @Deprecated
+    public JoinWindows grace(Duration afterWindowEnd) {
+        if (enableSpuriousResultFix) {
+            throw new IllegalStateException("Cannot call grace() after setting grace value via"
+                    + " ofTimeDifferenceAndGrace or ofTimeDifferenceWithNoGrace.");
+        }
+        return new JoinWindows(beforeMs, afterMs, ms(afterWindowEnd, "afterWindowEnd"), false);
+    }
+
+    /**
+     * Returns true if left and outer joins hold a record without a match until its window has closed. Kafka Streams
+     * does not have this method.
+     */
+    public boolean waitsForMatches() {
+        return enableSpuriousResultFix;
     }
 
     /**
@@ -58,7 +98,7 @@ public class JoinWindows extends Windows<Window> {
      * negative value they must be later.
      */
     public JoinWindows before(Duration timeDifference) {
-        return new JoinWindows(ms(timeDifference, "timeDifference"), afterMs, graceMs);
+        return new JoinWindows(ms(timeDifference, "timeDifference"), afterMs, graceMs, enableSpuriousResultFix);
     }
 
     /**
@@ -66,7 +106,7 @@ public class JoinWindows extends Windows<Window> {
      * negative value they must be earlier.
      */
     public JoinWindows after(Duration timeDifference) {
-        return new JoinWindows(beforeMs, ms(timeDifference, "timeDifference"), graceMs);
+        return new JoinWindows(beforeMs, ms(timeDifference, "timeDifference"), graceMs, enableSpuriousResultFix);
     }
 
     /** Returns how much earlier a record of the other stream may be, in milliseconds. */

@@ -8,6 +8,9 @@ public abstract class Windows<W extends Window> {
     /** The grace period of windows that close at their end, in milliseconds. */
     protected static final long NO_GRACE_PERIOD = 0L;
 
+    /** The sum of the size and the default grace period of deprecated windows, in milliseconds. */
+    protected static final long DEPRECATED_DEFAULT_24_HR_GRACE_PERIOD = 24 * 60 * 60 * 1000L;
+
     // The engine implements the built-in windows only, so that there are no other subclasses.
     Windows() {}
 

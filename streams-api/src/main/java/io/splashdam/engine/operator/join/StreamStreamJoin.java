@@ -71,7 +71,8 @@ public final class StreamStreamJoin implements Operator {
      *
      * @param isLeft true for the stream on which the join was called
      * @param isOuter true if records of this side are forwarded even without a match
-     * @param waiting the store of the records without a match, which both sides share; null in an inner join
+     * @param waiting the store of the records without a match, which both sides share; null in an inner join,
+     *     and if such records are forwarded at once
      */
     public record SideConfig(
             JoinWindows windows,

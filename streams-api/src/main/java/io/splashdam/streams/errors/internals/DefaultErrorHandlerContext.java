@@ -1,13 +1,21 @@
-package io.splashdam.engine.task;
+package io.splashdam.streams.errors.internals;
 
 import io.splashdam.streams.errors.ErrorHandlerContext;
+import io.splashdam.streams.processor.ProcessorContext;
 import io.splashdam.streams.processor.TaskId;
+import java.util.Optional;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** An {@link ErrorHandlerContext}. */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody
-public record FailurePlace(
+/**
+ * Implements {@link ErrorHandlerContext}. Must be used by the task's thread only.
+ *
+ * @param taskContext the context for a deprecated deserialization exception handler; null for other handlers
+ */
+// The arrays are never compared.
+@SuppressWarnings("ArrayRecordComponent")
+public record DefaultErrorHandlerContext(
+        @Nullable ProcessorContext taskContext,
         @Nullable String topic,
         int partition,
         long offset,
@@ -18,6 +26,12 @@ public record FailurePlace(
         byte @Nullable [] sourceRawKey,
         byte @Nullable [] sourceRawValue)
         implements ErrorHandlerContext {
+
+    /** Returns the context of the task. It is present only for a deserialization exception handler. */
+    public Optional<ProcessorContext> processorContext() {
+        return Optional.ofNullable(taskContext);
+    }
+
     @Override
     public String toString() {
         String read = topic == null

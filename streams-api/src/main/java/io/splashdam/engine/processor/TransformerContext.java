@@ -1,9 +1,9 @@
-package io.splashdam.engine.dsl;
+package io.splashdam.engine.processor;
 
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.ValueTransform;
-import io.splashdam.engine.processor.OperatorProcessorContext;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
 import io.splashdam.streams.processor.Cancellable;
@@ -12,6 +12,7 @@ import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.processor.To;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +24,8 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** What a transformer of values sees of its task. Owned by the task's thread. */
-final class TransformerContext implements ProcessorContext {
+/** Gives a transformer of values or an exception handler access to its task. Owned by the task's thread. */
+public final class TransformerContext implements ProcessorContext {
     private final OperatorProcessorContext context;
     private Headers headers = new RecordHeaders();
     private long timestampMs = -1;
@@ -36,7 +37,7 @@ final class TransformerContext implements ProcessorContext {
     /** Makes a transformer for each task, and shows it what its operator works on. */
     @SuppressWarnings(
             "unchecked") // operators work on objects; the types are those that the user's own functions declare
-    static Function<OperatorContext, ValueTransform> maker(ValueTransformerWithKeySupplier<?, ?, ?> supplier) {
+    public static Function<OperatorContext, ValueTransform> maker(ValueTransformerWithKeySupplier<?, ?, ?> supplier) {
         return operator -> {
             var transformer = (ValueTransformerWithKey<Object, Object, Object>) supplier.get();
             TransformerContext context = new TransformerContext(new OperatorProcessorContext(operator));
@@ -71,10 +72,28 @@ final class TransformerContext implements ProcessorContext {
         };
     }
 
+    /** Returns a context whose current record is a row of a batch. */
+    public static ProcessorContext at(OperatorContext operator, RecordBatch in, int row) {
+        TransformerContext context = new TransformerContext(new OperatorProcessorContext(operator));
+        context.begin(in, row);
+        return context;
+    }
+
     private void begin(RecordBatch in, int row) {
         context.begin(in, row);
         headers = new RecordHeaders(in.headers(row));
         timestampMs = in.timestampMs(row);
+    }
+
+    @Override
+    public <K, V> void forward(@Nullable K key, @Nullable V value) {
+        forward(key, value, To.all());
+    }
+
+    @Override
+    public <K, V> void forward(@Nullable K key, @Nullable V value, To to) {
+        throw new StreamsException("ProcessorContext#forward() is not supported from this context;"
+                + " use KStream.process() to forward records");
     }
 
     @Override

@@ -1,0 +1,26 @@
+package org.example.dropin.dsl;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Runs all programs of this package. */
+public final class DslPrograms {
+    private DslPrograms() {}
+
+    /** Returns what each program has observed. */
+    public static Map<String, List<String>> observe() {
+        Map<String, Supplier<List<String>>> programs = new LinkedHashMap<>();
+        DeprecatedPrograms.observe(programs);
+        Map<String, List<String>> seen = new LinkedHashMap<>();
+        programs.forEach((name, program) -> {
+            try {
+                seen.put(name, program.get());
+            } catch (RuntimeException e) {
+                throw new IllegalStateException("The program '" + name + "' has failed", e);
+            }
+        });
+        return seen;
+    }
+}
