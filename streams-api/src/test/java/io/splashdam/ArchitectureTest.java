@@ -63,7 +63,7 @@ class ArchitectureTest {
             Set.of("engine.operator"),
             Set.of("engine.stores", "picture"),
             Set.of("engine.topology"),
-            Set.of("engine.serde", "engine.time"));
+            Set.of("engine.metrics", "engine.serde", "engine.time"));
 
     @ArchTest
     static void packagesDependOnLowerLayersOnly(JavaClasses classes) {

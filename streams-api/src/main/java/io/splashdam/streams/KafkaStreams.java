@@ -2,11 +2,14 @@ package io.splashdam.streams;
 
 import io.splashdam.engine.app.Artifact;
 import io.splashdam.engine.app.HandlerSettings;
+import io.splashdam.engine.app.InstanceContext;
+import io.splashdam.engine.app.InstanceMetrics;
 import io.splashdam.engine.app.Instances;
 import io.splashdam.engine.app.StoreQueries;
 import io.splashdam.engine.app.StreamsSettings;
 import io.splashdam.engine.kafka.KafkaClients;
 import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
@@ -20,12 +23,15 @@ import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Configurable;
@@ -35,6 +41,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +54,7 @@ public class KafkaStreams implements AutoCloseable {
     private static final Duration FOREVER = Duration.ofDays(1);
 
     private final KafkaClients clients;
+    private final AppMetrics metrics;
     private final StreamsApp app;
 
     /** Describes the lifecycle of an application. */
@@ -133,30 +141,45 @@ public class KafkaStreams implements AutoCloseable {
      * @throws ConfigException if a setting is missing or invalid
      */
     public KafkaStreams(Topology topology, Properties properties) {
-        this(topology, parse(properties), null);
+        this(topology, parse(properties), null, Time.SYSTEM);
     }
 
     /** Creates an application whose clients come from a supplier. */
     public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier) {
-        this(topology, parse(properties), clientSupplier);
+        this(topology, parse(properties), clientSupplier, Time.SYSTEM);
     }
 
     /** Creates an application from parsed settings. */
     public KafkaStreams(Topology topology, StreamsConfig config) {
-        this(topology, parse(config.originals()), null);
+        this(topology, parse(config.originals()), null, Time.SYSTEM);
     }
 
     /** Creates an application from parsed settings. Its clients come from a supplier. */
     public KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clientSupplier) {
-        this(topology, parse(config.originals()), clientSupplier);
+        this(topology, parse(config.originals()), clientSupplier, Time.SYSTEM);
+    }
+
+    /** Creates an application whose punctuations and commits follow the given clock. */
+    public KafkaStreams(Topology topology, Properties properties, Time time) {
+        this(topology, parse(properties), null, time);
+    }
+
+    /** Creates an application with a supplier of clients, and a clock for punctuations and commits. */
+    public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier, Time time) {
+        this(topology, parse(properties), clientSupplier, time);
+    }
+
+    /** Creates an application from parsed settings, with a clock for punctuations and commits. */
+    public KafkaStreams(Topology topology, StreamsConfig config, Time time) {
+        this(topology, parse(config.originals()), null, time);
     }
 
     /** Creates an application from Splashdam's form of the settings. Kafka Streams does not have this constructor. */
     public KafkaStreams(Topology topology, AppConfig config) {
-        this(topology, config, null);
+        this(topology, config, null, Time.SYSTEM);
     }
 
-    private KafkaStreams(Topology topology, AppConfig config, @Nullable KafkaClientSupplier clientSupplier) {
+    private KafkaStreams(Topology topology, AppConfig config, @Nullable KafkaClientSupplier clientSupplier, Time time) {
         Artifact.checkClassPath();
         Map<String, Object> settings = new HashMap<>(config.given());
         settings.keySet().removeIf(key -> !KafkaCluster.isSetting(key));
@@ -167,8 +190,17 @@ public class KafkaStreams implements AutoCloseable {
         String servers = bootstrap instanceof Collection<?> list
                 ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
                 : bootstrap.toString();
-        clients = new KafkaClients(clientSupplier != null ? clientSupplier : configuredSupplier(config.given()));
-        app = new StreamsApp(topology, config, KafkaCluster.at(servers, settings, clients));
+        InstanceContext context = InstanceContext.of(
+                config,
+                config.applicationId() + "-" + UUID.randomUUID(),
+                true,
+                () -> Instant.ofEpochMilli(time.milliseconds()));
+        clients = new KafkaClients(
+                clientSupplier != null ? clientSupplier : configuredSupplier(config.given()), context.ids());
+        metrics = context.metrics();
+        app = new StreamsApp(topology, config, KafkaCluster.at(servers, settings, clients), context);
+        InstanceMetrics.add(
+                context, app, topology.describe().toString(), this::state, app::aliveThreads, app::failedThreads);
     }
 
     private static AppConfig parse(Map<?, ?> settings) {
@@ -193,11 +225,30 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Returns the metrics of the consumers, producers and admin clients that are open now. The metrics of Kafka
-     * Streams' threads, tasks and stores do not exist.
+     * Returns the metrics of the instance, its threads, its tasks and the clients that are open now, and those that
+     * processors have added. Stores have no metrics.
      */
     public Map<MetricName, ? extends Metric> metrics() {
-        return clients.metrics();
+        Map<MetricName, Metric> all = new HashMap<>(clients.metrics());
+        all.putAll(metrics.metrics());
+        return Collections.unmodifiableMap(all);
+    }
+
+    /**
+     * Returns the ids under which the clients push their metrics to the brokers (KIP-714). Clients are left out if
+     * {@code enable.metrics.push} is false for them, or if they have received no id in time.
+     *
+     * @throws IllegalArgumentException if the timeout is negative
+     * @throws IllegalStateException if the application does not run
+     */
+    public ClientInstanceIds clientInstanceIds(Duration timeout) {
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("The timeout cannot be negative.");
+        }
+        if (!state().isRunningOrRebalancing()) {
+            throw new IllegalStateException("Expected an application that runs, but it is " + state());
+        }
+        return clients.instanceIds(timeout);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import io.splashdam.access.HttpUsers;
 import io.splashdam.engine.app.AppThreads;
 import io.splashdam.engine.app.AskedStore;
+import io.splashdam.engine.app.InstanceContext;
 import io.splashdam.engine.app.QueryableStore;
 import io.splashdam.engine.app.StoreOwner;
 import io.splashdam.engine.app.WindowedQueries;
@@ -25,11 +26,13 @@ import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +63,10 @@ public final class StreamsApp implements AutoCloseable {
     private final ProcessorTopology topology;
     private final AppConfig config;
     private final LogClient logClient;
-    private State state = State.CREATED;
+    private final InstanceContext context;
+    // Metrics are read without the lock, because a reporter may hold a lock of its own.
+    private final AtomicInteger failedThreads = new AtomicInteger();
+    private volatile State state = State.CREATED;
     private StateListener listener = (to, from) -> {};
     private @Nullable Consumer<Throwable> failureHandler;
     private volatile @Nullable StreamsUncaughtExceptionHandler uncaughtHandler;
@@ -68,7 +74,7 @@ public final class StreamsApp implements AutoCloseable {
     private volatile StateRestoreListener restoreListener = new StateRestoreListener() {};
     private String server;
     private @Nullable Throwable failure;
-    private @Nullable AppThreads threads; // once started
+    private volatile @Nullable AppThreads threads; // once started
     private int starting;
     private int alive;
 
@@ -80,6 +86,15 @@ public final class StreamsApp implements AutoCloseable {
 
     /** Creates an application that runs a topology on a log, for example on {@code Embedded.on(splashdam)}. */
     public StreamsApp(ProcessorTopology topology, AppConfig config, LogClient logClient) {
+        this(
+                topology,
+                config,
+                logClient,
+                InstanceContext.of(config, config.applicationId(), false, InstantSource.system()));
+    }
+
+    StreamsApp(ProcessorTopology topology, AppConfig config, LogClient logClient, InstanceContext context) {
+        this.context = context;
         this.topology = topology.snapshot();
         this.config = config;
         this.logClient = logClient;
@@ -162,7 +177,7 @@ public final class StreamsApp implements AutoCloseable {
      */
     public synchronized void start() {
         expectCreated();
-        AppThreads prepared = new AppThreads(topology, config, logClient, listener(), restoreListener, server);
+        AppThreads prepared = new AppThreads(topology, config, context, logClient, listener(), restoreListener, server);
         TaskBuilder.check(topology, config.serdes(), prepared.exchange() == Exchange.LOCAL);
         logClient.retain();
         try {
@@ -197,6 +212,7 @@ public final class StreamsApp implements AutoCloseable {
 
             @Override
             public boolean shouldReplace(Throwable failure) {
+                failedThreads.incrementAndGet();
                 return isToReplace(failure);
             }
 
@@ -296,6 +312,19 @@ public final class StreamsApp implements AutoCloseable {
         return Optional.of(removed.name());
     }
 
+    int aliveThreads() {
+        AppThreads running = threads;
+        return running == null
+                ? 0
+                : (int) running.threads().stream()
+                        .filter(thread -> !thread.hasEnded())
+                        .count();
+    }
+
+    int failedThreads() {
+        return failedThreads.get();
+    }
+
     /** What runs; @throws IllegalStateException when nothing does yet */
     synchronized AppThreads running() {
         return started();
@@ -311,6 +340,9 @@ public final class StreamsApp implements AutoCloseable {
 
     private void to(State next) {
         State before = state;
+        if (next.hasEnded()) {
+            context.metrics().close();
+        }
         state = next;
         notifyAll();
         log.info("Application {}: {} to {}", config.applicationId(), before, next);
@@ -318,7 +350,7 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /** Returns the current state. */
-    public synchronized State state() {
+    public State state() {
         return state;
     }
 

@@ -8,7 +8,7 @@ public interface ThreadMetadata {
     /** Returns the name of the thread. */
     String threadName();
 
-    /** Returns {@code STARTING} while its stores are restored, and then {@code RUNNING} or {@code DEAD}. */
+    /** Returns {@code STARTING}, {@code PARTITIONS_ASSIGNED}, {@code RUNNING}, {@code PENDING_SHUTDOWN} or {@code DEAD}. */
     String threadState();
 
     /** Returns its active tasks. */
@@ -16,4 +16,16 @@ public interface ThreadMetadata {
 
     /** Returns its standby tasks. Those of the instance are all reported for the first thread. */
     Set<TaskMetadata> standbyTasks();
+
+    /** Returns the {@code client.id} of its consumer. */
+    String consumerClientId();
+
+    /** Returns the {@code client.id} of the instance's first restore consumer. Further ones have a number appended. */
+    String restoreConsumerClientId();
+
+    /** Returns the {@code client.id} of its producer. */
+    Set<String> producerClientIds();
+
+    /** Returns the {@code client.id} of the instance's admin client. */
+    String adminClientId();
 }

@@ -47,6 +47,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
@@ -195,7 +197,7 @@ public class TopologyTestDriver implements Closeable {
         this.serdes = config.serdes();
         this.nowMs = initialMs;
         TaskBuilder.check(topology, serdes);
-        this.globals = new GlobalStores(config.applicationId(), topology, serdes, log, stores);
+        this.globals = new GlobalStores(config.applicationId(), topology, serdes, config.metrics(), log, stores);
         globals.open(nowMs);
         if (FoundSources.patterns(topology).isEmpty()) {
             begin();
@@ -215,6 +217,11 @@ public class TopologyTestDriver implements Closeable {
             engine.punctuate(nowMs);
             engine.start(group).keySet().forEach(partition -> readers.put(partition.topic(), engine));
         }
+    }
+
+    /** Returns the metrics of the tasks, and those that processors have added. */
+    public Map<MetricName, ? extends Metric> metrics() {
+        return config.metrics().metrics();
     }
 
     /** Returns an input topic with serdes. Kafka Streams does not have this method. */

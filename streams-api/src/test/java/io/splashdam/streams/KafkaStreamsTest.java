@@ -12,11 +12,15 @@ import io.splashdam.streams.state.HostInfo;
 import io.splashdam.streams.state.QueryableStoreTypes;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ValueAndTimestamp;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import javax.management.ObjectName;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +59,7 @@ class KafkaStreamsTest {
         properties.put(StreamsConfig.APPLICATION_SERVER_CONFIG, "here:" + port);
         properties.put(
                 StreamsConfig.STATE_DIR_CONFIG, temp.resolve("state" + port).toString());
+        properties.put(StreamsConfig.CLIENT_ID_CONFIG, "client" + port);
         properties.put(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 1);
         return new KafkaStreams(WordCountAppTest.wordCount(), properties);
     }
@@ -106,19 +111,19 @@ class KafkaStreamsTest {
     }
 
     @Test
-    void threadsComeAndGoWhileItRuns() {
+    void threadsComeAndGoWhileItRuns() throws Exception {
         try (KafkaStreams streams = instance(1)) {
             assertThat(streams.addStreamThread()).isEmpty();
             streams.start();
             awaitRunning(streams);
-            assertThat(streams.addStreamThread()).contains("word-count-stream-2");
+            assertThat(streams.addStreamThread()).contains("client1-StreamThread-2");
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(streams.metadataForLocalThreads())
                             .hasSize(2)
                             .allMatch(thread -> thread.threadState().equals("RUNNING")
                                     && !thread.activeTasks().isEmpty()));
             new Lines(splashdam.client()).write(0, "a b a");
-            assertThat(streams.removeStreamThread(PATIENCE)).contains("word-count-stream-2");
+            assertThat(streams.removeStreamThread(PATIENCE)).contains("client1-StreamThread-2");
             assertThat(streams.removeStreamThread(PATIENCE)).as("the last one").isEmpty();
             await().atMost(PATIENCE)
                     .ignoreExceptionsMatching(InvalidStateStoreException.class::isInstance)
@@ -126,9 +131,41 @@ class KafkaStreamsTest {
                         assertThat(streams.state()).isEqualTo(KafkaStreams.State.RUNNING);
                         assertThat(streams.store(COUNTS).get("a")).isEqualTo(2L);
                     });
+            await().atMost(PATIENCE).untilAsserted(() -> expectMetrics(streams));
             assertThat(streams.close(CloseOptions.timeout(PATIENCE)
                             .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP)))
                     .isTrue();
+            assertThat(beans("kafka.streams:*,thread-id=client1-*")).isEmpty();
+            assertThat(beans("kafka.*:*,client-id=client1*")).isEmpty();
         }
+    }
+
+    private static void expectMetrics(KafkaStreams streams) throws Exception {
+        ThreadMetadata thread = streams.metadataForLocalThreads().iterator().next();
+        assertThat(values(streams, "alive-stream-threads")).containsExactly(1);
+        assertThat(values(streams, "state")).containsExactlyInAnyOrder(KafkaStreams.State.RUNNING, "RUNNING");
+        assertThat(values(streams, "dropped-records-total")).hasSize(8).containsOnly(0.0);
+        double created = (Double) values(streams, "task-created-total").get(0);
+        assertThat(values(streams, "task-closed-total")).containsExactly(created - 8);
+        assertThat(streams.metrics().keySet())
+                .extracting(name -> name.tags().get("client-id"))
+                .contains(thread.consumerClientId(), thread.adminClientId())
+                .containsAll(thread.producerClientIds());
+        assertThat(beans("kafka.streams:type=stream-thread-metrics,thread-id=client1-*"))
+                .hasSize(1);
+        // The broker does not collect metrics of clients.
+        assertThat(streams.clientInstanceIds(Duration.ofMillis(1)).producerInstanceIds())
+                .isEmpty();
+    }
+
+    private static List<Object> values(KafkaStreams streams, String name) {
+        return streams.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(name))
+                .map(Metric::metricValue)
+                .toList();
+    }
+
+    private static Set<ObjectName> beans(String pattern) throws Exception {
+        return ManagementFactory.getPlatformMBeanServer().queryNames(new ObjectName(pattern), null);
     }
 }

@@ -244,7 +244,8 @@ class WordCountAppTest {
                 app.start();
                 await().until(() -> threads.size() == 2);
             }
-            assertThat(threads).containsExactlyInAnyOrder("lines word-count-stream-1", "others word-count-stream-2");
+            assertThat(threads)
+                    .containsExactlyInAnyOrder("lines word-count-StreamThread-1", "others word-count-StreamThread-2");
             assertThat(splashdam.client().groupOffsets().committed("word-count").join())
                     .isEqualTo(Map.of(
                             new TopicPartition("lines", 0), 1L,

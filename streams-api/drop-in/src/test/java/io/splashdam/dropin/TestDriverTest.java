@@ -4,11 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.example.dropin.DriverPrograms;
+import org.example.dropin.MetricPrograms;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the same compiled programs with the test drivers of both libraries. */
 class TestDriverTest {
+    @Test
+    void reportsTheSameMetrics() throws Exception {
+        List<String> expected = MetricPrograms.sensors();
+
+        assertThat(expected).hasSize(7);
+        assertThat(Library.SPLASHDAM.call(MetricPrograms.class, "sensors")).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"deletionInATableJoin", "serdeWithTopicsAndHeaders", "serdeOfAStore"})
     void observesTheSameWithBothLibraries(String method) throws Exception {

@@ -58,6 +58,7 @@ public final class AppThreads {
     // Replaced by prepare(), which resolves the source topics.
     private volatile ProcessorTopology topology;
     private final AppConfig config;
+    private final InstanceContext context;
     private final LogClient logClient;
     private final StreamThread.Listener listener;
     private final StateRestoreListener restoreListener;
@@ -79,12 +80,14 @@ public final class AppThreads {
     public AppThreads(
             ProcessorTopology topology,
             AppConfig config,
+            InstanceContext context,
             LogClient logClient,
             StreamThread.Listener listener,
             StateRestoreListener restoreListener,
             String server) {
         this.topology = topology;
         this.config = config;
+        this.context = context;
         this.logClient = logClient;
         this.listener = listener;
         this.restoreListener = restoreListener;
@@ -127,6 +130,7 @@ public final class AppThreads {
                     topology,
                     ready,
                     config,
+                    context,
                     engineConfig("0", config.threads()),
                     logClient,
                     opened,
@@ -146,12 +150,12 @@ public final class AppThreads {
     }
 
     private GlobalStreamThread globalThread(AppStores openStores) {
-        GlobalStores stores =
-                new GlobalStores(config.applicationId(), topology, config.serdes(), logClient, openStores);
+        GlobalStores stores = new GlobalStores(
+                config.applicationId(), topology, config.serdes(), context.metrics(), logClient, openStores);
         stores.checkTopics();
         globals = stores;
         return new GlobalStreamThread(
-                config.applicationId() + "-global-stream-thread",
+                context.ids().globalThread(),
                 stores,
                 () -> logClient.source(config.guarantee()),
                 InstantSource.system(),
@@ -168,13 +172,13 @@ public final class AppThreads {
     }
 
     private StreamThread thread(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
-
         return new StreamThread(
-                config.applicationId() + "-stream-" + number,
+                context.ids().streamThread(number),
                 () -> threadTasks(number, ready, share, openStores),
                 config.commitIntervalMs(),
                 config.idleCommitIntervalMs(logClient),
-                InstantSource.system(),
+                context.clock(),
+                context.metrics(),
                 listener);
     }
 
@@ -220,6 +224,7 @@ public final class AppThreads {
                 config.purgeIntervalMs(),
                 config.serdes(),
                 config.handlers(),
+                context.metrics(),
                 config.offsetReset(),
                 Math.min(maxShareBytes, config.maxCacheBytes() / threadCount),
                 Math.min(maxShareBytes, config.maxCommitBytes()));
@@ -241,7 +246,7 @@ public final class AppThreads {
             return null;
         }
         int number = 1;
-        while (isTaken(sharing.name(number))) {
+        while (isTaken(context.ids().streamThread(number))) {
             number++;
         }
         StreamThread added = sharing.thread(number, listener);
@@ -287,7 +292,8 @@ public final class AppThreads {
         for (StreamThread thread : threads) {
             all.add(new ThreadDescription(
                     thread.name(),
-                    thread.hasEnded() ? "DEAD" : thread.isRunning() ? "RUNNING" : "STARTING",
+                    thread.state().name(),
+                    context.ids(),
                     tasks(thread.taskIds(), layout, committed),
                     all.isEmpty() ? tasks(followed, layout, committed) : Set.of()));
         }

@@ -24,6 +24,9 @@ public final class Artifact {
             ? new Defaults("at_least_once", 30_000, 10L << 20)
             : new Defaults("exactly_once_v2", EXACTLY_ONCE_COMMIT_INTERVAL_MS, 16L << 20);
 
+    /** The version of Kafka Streams whose API is implemented. */
+    static final String API_VERSION = "4.4.0";
+
     private static final String VERSION_FILE = "kafka/kafka-streams-version.properties";
 
     /** Only our version file contains this property. */

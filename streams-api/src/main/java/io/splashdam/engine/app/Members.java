@@ -31,6 +31,7 @@ final class Members {
     private final ProcessorTopology topology;
     private final TaskPlan taskPlan;
     private final AppConfig config;
+    private final InstanceContext instance;
     private final EngineConfig engineConfig;
     private final LogClient logClient;
     private final StateDirectory directory;
@@ -45,6 +46,7 @@ final class Members {
             ProcessorTopology topology,
             TaskPlan taskPlan,
             AppConfig config,
+            InstanceContext instance,
             EngineConfig engineConfig,
             LogClient logClient,
             StateDirectory directory,
@@ -53,6 +55,7 @@ final class Members {
         this.topology = topology;
         this.taskPlan = taskPlan;
         this.config = config;
+        this.instance = instance;
         this.engineConfig = engineConfig;
         this.logClient = logClient;
         this.directory = directory;
@@ -62,20 +65,17 @@ final class Members {
     }
 
     StreamThread thread(int number, StreamThread.Listener listener) {
-        String name = name(number);
+        String name = instance.ids().streamThread(number);
         StreamThread thread = new StreamThread(
                 name,
                 () -> threadTasks(number, name),
                 config.commitIntervalMs(),
                 config.idleCommitIntervalMs(logClient),
-                InstantSource.system(),
+                instance.clock(),
+                instance.metrics(),
                 listener);
         threads.add(thread);
         return thread;
-    }
-
-    String name(int number) {
-        return config.applicationId() + "-stream-" + number;
     }
 
     void remove(StreamThread ended) {

@@ -18,9 +18,10 @@ public final class ClientMetrics implements MetricsReporter {
 
     private final Map<MetricName, Metric> own = new ConcurrentHashMap<>();
     private volatile Map<MetricName, Metric> all = new ConcurrentHashMap<>();
+    private volatile Runnable onClose = () -> {};
 
-    /** Holds the metrics of all clients of an application. */
-    record Target(Map<MetricName, Metric> metrics) {
+    /** Holds the metrics of all clients of an application, and what is to be done when this client is closed. */
+    record Target(Map<MetricName, Metric> metrics, Runnable onClose) {
 
         @Override
         public String toString() {
@@ -32,6 +33,7 @@ public final class ClientMetrics implements MetricsReporter {
     public void configure(Map<String, ?> configs) {
         if (configs.get(TARGET) instanceof Target target) {
             all = target.metrics();
+            onClose = target.onClose();
         }
     }
 
@@ -55,5 +57,6 @@ public final class ClientMetrics implements MetricsReporter {
     @Override
     public void close() {
         own.forEach(all::remove);
+        onClose.run();
     }
 }

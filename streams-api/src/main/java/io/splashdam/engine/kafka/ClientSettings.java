@@ -86,6 +86,11 @@ record ClientSettings(
                 clients);
     }
 
+    /** Returns the settings for the clients of a stream thread. */
+    ClientSettings ofThread(int number) {
+        return new ClientSettings(bootstrap, timeoutMs, replicationFactor, userSettings, clients.ofThread(number));
+    }
+
     /** Client settings that the application's own settings determine. */
     private static final Set<String> APPLICATION_SETTINGS = Set.of("client.id", "group.id", "group.protocol");
 

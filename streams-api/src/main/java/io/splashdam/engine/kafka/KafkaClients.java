@@ -1,15 +1,14 @@
 package io.splashdam.engine.kafka;
 
+import io.splashdam.engine.metrics.ClientIds;
+import io.splashdam.streams.ClientInstanceIds;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -17,8 +16,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
-import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.metrics.JmxReporter;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,49 +24,70 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class KafkaClients {
-    private static final String REPORTERS = CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG;
-
     private final KafkaClientSupplier supplier;
-    private final Map<MetricName, Metric> metrics = new ConcurrentHashMap<>();
+    private final @Nullable ClientIds ids;
+    private final String owner;
+    private final OpenClients open;
 
-    /** Creates a factory for Kafka's standard clients. */
+    /** Creates a factory for Kafka's standard clients, which generate their own ids. */
     public KafkaClients() {
-        this(new DefaultKafkaClientSupplier());
+        this(new DefaultKafkaClientSupplier(), null, "", new OpenClients());
     }
 
     /** Creates a factory for the clients of a supplier. */
-    public KafkaClients(KafkaClientSupplier supplier) {
+    public KafkaClients(KafkaClientSupplier supplier, ClientIds ids) {
+        this(supplier, ids, ids.instance(), new OpenClients());
+    }
+
+    private KafkaClients(KafkaClientSupplier supplier, @Nullable ClientIds ids, String owner, OpenClients open) {
         this.supplier = supplier;
+        this.ids = ids;
+        this.owner = owner;
+        this.open = open;
+    }
+
+    /** Returns a factory whose consumers and producers are named after a stream thread. */
+    KafkaClients ofThread(int number) {
+        return ids == null ? this : new KafkaClients(supplier, ids, ids.streamThread(number), open);
     }
 
     /** Returns the metrics of the clients that are open now. */
     public Map<MetricName, Metric> metrics() {
-        return Map.copyOf(metrics);
+        return open.metrics();
+    }
+
+    /** Returns the ids that the open clients have, or receive from the brokers within the timeout. */
+    public ClientInstanceIds instanceIds(Duration timeout) {
+        return open.instanceIds(timeout);
     }
 
     Admin admin(Map<String, Object> config) {
-        return supplier.getAdmin(reporting(config));
+        return create(ClientIds::admin, config, supplier::getAdmin);
     }
 
     Producer<byte[], byte[]> producer(Map<String, Object> config) {
-        return supplier.getProducer(reporting(config));
+        return create(any -> ClientIds.producer(owner), config, supplier::getProducer);
     }
 
     /** Creates a consumer of source topics. See {@link #buffer} for its keys and values. */
     Consumer<Object, Object> mainConsumer(Map<String, Object> config) {
-        return consumer(config, supplier::getConsumer);
+        return create(any -> ClientIds.consumer(owner), config, all -> consumer(all, supplier::getConsumer));
     }
 
     /** Creates a consumer of changelogs. See {@link #buffer} for its keys and values. */
     Consumer<Object, Object> restoreConsumer(Map<String, Object> config) {
-        return consumer(config, supplier::getRestoreConsumer);
+        return create(ClientIds::restoreConsumer, config, all -> consumer(all, supplier::getRestoreConsumer));
+    }
+
+    private <C> C create(
+            Function<ClientIds, String> id, Map<String, Object> config, Function<Map<String, Object>, C> factory) {
+        return ids == null ? factory.apply(new HashMap<>(config)) : open.create(id.apply(ids), config, factory);
     }
 
     // The caller only reads keys and values.
     @SuppressWarnings("unchecked")
     private Consumer<Object, Object> consumer(
-            Map<String, Object> config, Function<Map<String, Object>, Consumer<byte[], byte[]>> supplied) {
-        Map<String, Object> all = reporting(config);
+            Map<String, Object> all, Function<Map<String, Object>, Consumer<byte[], byte[]>> supplied) {
         if (supplier.getClass() == DefaultKafkaClientSupplier.class) {
             // Buffers refer to the fetched bytes, whereas each array would be a copy.
             return new KafkaConsumer<>(all);
@@ -82,15 +100,5 @@ public final class KafkaClients {
     /** Returns the key or value of a consumed record, which is a buffer, an array or null. */
     static @Nullable ByteBuffer buffer(@Nullable Object bytes) {
         return bytes instanceof byte[] array ? ByteBuffer.wrap(array) : (ByteBuffer) bytes;
-    }
-
-    private Map<String, Object> reporting(Map<String, Object> config) {
-        Object given = config.getOrDefault(REPORTERS, JmxReporter.class.getName());
-        List<Object> reporters = new ArrayList<>((List<?>) ConfigDef.parseType(REPORTERS, given, ConfigDef.Type.LIST));
-        reporters.add(ClientMetrics.class.getName());
-        Map<String, Object> all = new HashMap<>(config);
-        all.put(REPORTERS, reporters);
-        all.put(ClientMetrics.TARGET, new ClientMetrics.Target(metrics));
-        return all;
     }
 }

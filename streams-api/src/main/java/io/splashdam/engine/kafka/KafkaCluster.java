@@ -224,7 +224,8 @@ public final class KafkaCluster implements LogClient {
     @Override
     public GroupMember member(
             String applicationId, int number, ProcessingGuarantee guarantee, GroupMember.Context context) {
-        return new KafkaMember(this, settings, applicationId, number, guarantee, context, InstantSource.system());
+        return new KafkaMember(
+                this, settings.ofThread(number), applicationId, number, guarantee, context, InstantSource.system());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.splashdam.engine.operator;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.StreamsMetrics;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serde;
@@ -18,6 +19,9 @@ public interface OperatorContext {
 
     /** Returns the settings of the application as they were given. */
     Map<String, Object> appConfigs();
+
+    /** Returns the metrics of the application. */
+    StreamsMetrics metrics();
 
     /** Returns the task id in Kafka Streams' form, for example {@code 0_1}. */
     String taskId();

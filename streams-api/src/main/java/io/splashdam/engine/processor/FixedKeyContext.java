@@ -1,5 +1,6 @@
 package io.splashdam.engine.processor;
 
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
@@ -26,6 +27,11 @@ record FixedKeyContext(ProcessorContext<Object, Object> context) implements Fixe
     @Override
     public <K, V> void forward(FixedKeyRecord<K, V> record, String childName) {
         context.forward(plain(record), childName);
+    }
+
+    @Override
+    public StreamsMetrics metrics() {
+        return context.metrics();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
@@ -96,6 +97,11 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         batch.endRow(record.timestamp(), origin);
         batch.setLastHeaders(List.of(record.headers().toArray()));
         return batch;
+    }
+
+    @Override
+    public StreamsMetrics metrics() {
+        return context.metrics();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.splashdam.engine.processor;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.table.ValueTransform;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
@@ -119,6 +120,11 @@ public final class TransformerContext implements ProcessorContext {
     @Override
     public long timestamp() {
         return timestampMs;
+    }
+
+    @Override
+    public StreamsMetrics metrics() {
+        return context.metrics();
     }
 
     @Override

@@ -273,10 +273,11 @@ public final class Engine implements AutoCloseable {
      * Sets the wall-clock time and runs the punctuations that are due. The time does not change between two calls. Must
      * also be called before {@link #start}.
      *
+     * @return true if a punctuator was called
      * @throws ProcessingFailure if the user's code throws an exception
      */
-    public void punctuate(long nowMs) {
-        taskRunner.punctuate(nowMs);
+    public boolean punctuate(long nowMs) {
+        return taskRunner.punctuate(nowMs);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.splashdam.engine.runtime;
 
+import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -24,6 +25,7 @@ public record EngineConfig(
         long purgeIntervalMs,
         DefaultSerdes serdes,
         ExceptionHandlers handlers,
+        AppMetrics metrics,
         OffsetReset offsetReset,
         long maxCacheBytes,
         long maxCommitBytes) {
@@ -37,6 +39,7 @@ public record EngineConfig(
                 purgeIntervalMs,
                 serdes,
                 others,
+                metrics,
                 offsetReset,
                 maxCacheBytes,
                 maxCommitBytes);
@@ -52,6 +55,7 @@ public record EngineConfig(
                 purgeIntervalMs,
                 serdes,
                 handlers,
+                metrics,
                 offsetReset,
                 maxCacheBytes,
                 maxCommitBytes);
@@ -75,6 +79,7 @@ public record EngineConfig(
                 Long.MAX_VALUE,
                 serdes,
                 ExceptionHandlers.failing(),
+                AppMetrics.unreported(true),
                 offsetReset,
                 maxCacheBytes,
                 maxCommitBytes);

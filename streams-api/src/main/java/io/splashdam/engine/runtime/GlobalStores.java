@@ -14,6 +14,7 @@ import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
@@ -45,6 +46,7 @@ public final class GlobalStores implements AutoCloseable {
     private final String applicationId;
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
+    private final StreamsMetrics metrics;
     private final LogClient logClient;
     private final StoreOpener opener;
     private final Map<String, FilledStore> byTopic = new LinkedHashMap<>();
@@ -82,11 +84,13 @@ public final class GlobalStores implements AutoCloseable {
             String applicationId,
             ProcessorTopology topology,
             DefaultSerdes serdes,
+            StreamsMetrics metrics,
             LogClient logClient,
             StoreOpener opener) {
         this.applicationId = applicationId;
         this.topology = topology;
         this.serdes = serdes;
+        this.metrics = metrics;
         this.logClient = logClient;
         this.opener = opener;
     }
@@ -148,6 +152,7 @@ public final class GlobalStores implements AutoCloseable {
                     serdes,
                     // Dead-letter records would need a transaction, which global stores do not have.
                     ExceptionHandlers.failing(),
+                    metrics,
                     false,
                     Map.of(),
                     topic -> topic,

@@ -1,5 +1,8 @@
 package io.splashdam.engine.runtime;
 
+import io.splashdam.engine.metrics.AppMetrics;
+import io.splashdam.engine.metrics.ThreadMetrics;
+import io.splashdam.engine.metrics.ThreadState;
 import io.splashdam.state.DamagedStateException;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.processor.TaskId;
@@ -48,10 +51,13 @@ public final class StreamThread {
     private final long idleCommitIntervalMs;
     private final InstantSource clock;
     private final Listener listener;
+    private final AppMetrics appMetrics;
     private final Thread thread;
     private final Queue<EngineRequest<?>> mailbox = new ConcurrentLinkedQueue<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
+    private ThreadMetrics metrics = ThreadMetrics.NONE;
+    private Set<TaskId> countedTasks = Set.of();
     private volatile Engine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
@@ -109,6 +115,7 @@ public final class StreamThread {
             long commitIntervalMs,
             long idleCommitIntervalMs,
             InstantSource clock,
+            AppMetrics appMetrics,
             Listener listener) {
         this.taskFactory = taskFactory;
         this.tasks = taskFactory.get();
@@ -117,6 +124,7 @@ public final class StreamThread {
         this.commitIntervalMs = commitIntervalMs;
         this.idleCommitIntervalMs = idleCommitIntervalMs;
         this.clock = clock;
+        this.appMetrics = appMetrics;
         this.listener = listener;
         this.thread = new Thread(this::run, name);
     }
@@ -127,6 +135,7 @@ public final class StreamThread {
     }
 
     private void run() {
+        metrics = ThreadMetrics.of(appMetrics, name(), this::state);
         Throwable failure = null;
         boolean isContinuing = true;
         while (isContinuing) {
@@ -152,6 +161,7 @@ public final class StreamThread {
         try {
             failure = closeResources(failure);
             rejectRequests();
+            metrics.close();
             listener.ended(failure);
         } finally {
             ended.countDown();
@@ -229,6 +239,7 @@ public final class StreamThread {
         CommitSchedule times = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         while (!isClosing) {
             startReadyTasks();
+            countTasks();
             logDroppedRecords();
             executeRequests();
             writeStoresIfRequested();
@@ -251,8 +262,9 @@ public final class StreamThread {
                 continue;
             }
             long nowMs = clock.millis();
-            if (!isPaused) {
-                engine.punctuate(nowMs);
+            metrics.begin();
+            if (!isPaused && engine.punctuate(nowMs)) {
+                metrics.punctuated();
             }
             boolean mayCommit = tasks.canCommit();
             tasks.pause(isPaused || !mayCommit && engine.isFull());
@@ -264,9 +276,12 @@ public final class StreamThread {
             waitMs = Math.min(waitMs, engine.asyncDueInMs());
             boolean isNextKnown = engine.hasWaiting() && source.isCaughtUp();
             SourceBatch batch = source.poll(isNextKnown ? 0 : Math.min(waitMs, IDLE_POLL_MS));
+            int records = batch == null ? 0 : batch.records().count();
+            metrics.polled(records);
             if (batch != null) {
                 engine.process(batch);
                 engine.processReady();
+                metrics.processed(records);
             } else if (engine.hasWaiting() && source.isCaughtUp()) {
                 engine.processWaiting();
             }
@@ -290,11 +305,22 @@ public final class StreamThread {
             if (mustWait) {
                 commit();
                 times.began(nowMs);
+                metrics.committed();
             } else if (isDue) {
                 engine.beginCommit(source::wakeup);
                 failuresInARow = engine.isCommitting() ? failuresInARow : 0;
                 times.began(nowMs);
+                metrics.committed();
             }
+        }
+    }
+
+    private void countTasks() {
+        Set<TaskId> now = engine.taskIds();
+        if (!now.equals(countedTasks)) {
+            long kept = now.stream().filter(countedTasks::contains).count();
+            metrics.tasks(now.size() - kept, countedTasks.size() - kept);
+            countedTasks = now;
         }
     }
 
@@ -496,9 +522,18 @@ public final class StreamThread {
         return engine.taskIds();
     }
 
-    /** Returns true if all assigned tasks are running. May be called by any thread. */
-    public boolean isRunning() {
-        return isRunningAllTasks && !hasEnded;
+    /** Returns the state of the thread. May be called by any thread. */
+    public ThreadState state() {
+        if (hasEnded) {
+            return ThreadState.DEAD;
+        }
+        if (isClosing) {
+            return ThreadState.PENDING_SHUTDOWN;
+        }
+        if (isRunningAllTasks) {
+            return ThreadState.RUNNING;
+        }
+        return hasTasks() ? ThreadState.PARTITIONS_ASSIGNED : ThreadState.STARTING;
     }
 
     /** Returns true if the thread has ended. */

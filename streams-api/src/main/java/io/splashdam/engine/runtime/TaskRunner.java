@@ -36,6 +36,7 @@ final class TaskRunner {
     private final LogClient logClient;
     private final Outputs outputs;
     private final StoreOpener stores;
+    private final RunnerMetrics metrics;
 
     private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
     private final Map<String, List<LocalPartition>> localPartitions = new LinkedHashMap<>();
@@ -73,6 +74,7 @@ final class TaskRunner {
         this.logClient = logClient;
         this.outputs = outputs;
         this.stores = stores;
+        this.metrics = new RunnerMetrics(config.metrics());
         this.watermarks = new WatermarkFlow(topology, List.of(), () -> {}, this::isAtEnd);
     }
 
@@ -116,6 +118,7 @@ final class TaskRunner {
                 outputs,
                 config.serdes(),
                 config.handlers(),
+                config.metrics(),
                 config.isCaching(),
                 isLocal ? localPartitions : null,
                 this::logTopic,
@@ -125,6 +128,7 @@ final class TaskRunner {
                 deferred.wakeupSignal());
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
+        metrics.add(task, part, this::logTopic);
         List<TopicPartition> read = new ArrayList<>();
         for (SourceNode source : part.sources()) {
             for (String topic : source.topics()) {
@@ -154,6 +158,7 @@ final class TaskRunner {
     /** Removes a task without closing it. Returns the partitions that it has read. */
     List<TopicPartition> remove(Task task) {
         tasks.remove(task.id());
+        metrics.remove(task);
         orders.remove(task.id());
         List<TopicPartition> read = readers.entrySet().stream()
                 .filter(reader -> reader.getValue().task() == task)
@@ -226,6 +231,7 @@ final class TaskRunner {
         InputOrder order = reader == null ? null : orders.get(reader.task().id());
         if (reader != null) {
             extractTimes(reader, batch);
+            metrics.consumed(reader.task(), batch, nowMs);
         }
         if (order == null) {
             processNow(batch);
@@ -290,18 +296,21 @@ final class TaskRunner {
      * Sets the wall-clock time and runs the punctuations that are due. The time does not change between two calls. Must
      * also be called before {@link Engine#start}.
      *
+     * @return true if a punctuator was called
      * @throws ProcessingFailure if the user's code throws an exception
      */
-    void punctuate(long nowMs) {
+    boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
+        boolean hasPunctuated = false;
         try {
             for (Task task : upstreamFirst) {
                 if (task.advanceWallClock(nowMs)) {
                     drainLocalPartitions();
-                    hasUncommitted = true;
+                    hasPunctuated = true;
                 }
             }
-            hasUncommitted |= watermarks.advance(nowMs);
+            hasUncommitted |= watermarks.advance(nowMs) || hasPunctuated;
+            return hasPunctuated;
         } catch (OperatorFailure e) {
             throw isLogFailure(e) ? (RuntimeException) e.getCause() : ProcessingFailure.duringPunctuation(e);
         }
@@ -393,6 +402,7 @@ final class TaskRunner {
 
     /** Called when a commit of everything processed so far has begun. */
     void onCommitBegun() {
+        metrics.updateDropped();
         nextOffsets.clear();
         hasUncommitted = false;
     }
@@ -452,6 +462,7 @@ final class TaskRunner {
         RuntimeException failure = null;
         for (Task task : tasks.values()) {
             try {
+                metrics.remove(task);
                 task.close();
             } catch (RuntimeException e) {
                 failure = failure == null ? e : failure;

@@ -29,6 +29,7 @@ import io.splashdam.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
@@ -74,6 +75,7 @@ public final class TaskBuilder {
             Outputs outputs,
             DefaultSerdes serdes,
             ExceptionHandlers handlers,
+            StreamsMetrics metrics,
             boolean isCaching,
             @Nullable Map<String, List<LocalPartition>> localPartitions,
             UnaryOperator<String> logTopic,
@@ -350,6 +352,11 @@ public final class TaskBuilder {
         @Override
         public Map<String, Object> appConfigs() {
             return environment.serdes().appConfigs();
+        }
+
+        @Override
+        public StreamsMetrics metrics() {
+            return environment.metrics();
         }
 
         @Override

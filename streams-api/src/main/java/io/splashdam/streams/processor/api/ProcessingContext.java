@@ -1,5 +1,6 @@
 package io.splashdam.streams.processor.api;
 
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
@@ -40,6 +41,9 @@ public interface ProcessingContext {
 
     /** Calls a punctuator periodically, for the first time at {@code startTime} (KIP-1146). */
     Cancellable schedule(Instant startTime, Duration interval, PunctuationType type, Punctuator callback);
+
+    /** Returns the metrics of the application, to which a processor can add sensors. */
+    StreamsMetrics metrics();
 
     /** Requests a commit as soon as possible. */
     void commit();

@@ -1,0 +1,60 @@
+package io.splashdam.engine.runtime;
+
+import io.splashdam.engine.metrics.AppMetrics;
+import io.splashdam.engine.metrics.TaskMetrics;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.task.Task;
+import io.splashdam.engine.topology.SubTopology;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Records the metrics of the tasks of one thread, if the application has built-in metrics. Owned by that thread. */
+final class RunnerMetrics {
+    private final AppMetrics metrics;
+    private final Map<Task, TaskMetrics> byTask = new HashMap<>();
+
+    RunnerMetrics(AppMetrics metrics) {
+        this.metrics = metrics;
+    }
+
+    void add(Task task, SubTopology part, UnaryOperator<String> logTopic) {
+        if (metrics.hasBuiltIn()) {
+            TaskMetrics added = new TaskMetrics(metrics, task.id().toString());
+            byTask.put(task, added);
+            part.sources()
+                    .forEach(source -> added.addSource(
+                            source.name(),
+                            source.topics().stream().map(logTopic).toList()));
+        }
+    }
+
+    void consumed(Task task, SourceBatch batch, long nowMs) {
+        TaskMetrics recorded = byTask.get(task);
+        RecordBatch records = batch.records();
+        if (recorded == null || records.count() == 0) {
+            return;
+        }
+        long minMs = Long.MAX_VALUE;
+        long maxMs = Long.MIN_VALUE;
+        double sumMs = 0;
+        for (int row = 0; row < records.count(); row++) {
+            long ageMs = nowMs - records.timestampMs(row);
+            minMs = Math.min(minMs, ageMs);
+            maxMs = Math.max(maxMs, ageMs);
+            sumMs += (double) ageMs;
+        }
+        recorded.consumed(batch.partition().topic(), records.count(), minMs, sumMs / records.count(), maxMs);
+    }
+
+    void updateDropped() {
+        byTask.forEach((task, recorded) -> recorded.dropped(task.droppedCount()));
+    }
+
+    void remove(Task task) {
+        TaskMetrics removed = byTask.remove(task);
+        if (removed != null) {
+            removed.close();
+        }
+    }
+}
