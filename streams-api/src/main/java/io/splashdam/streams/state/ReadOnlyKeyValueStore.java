@@ -3,6 +3,7 @@ package io.splashdam.streams.state;
 import io.splashdam.streams.KeyValue;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,4 +43,12 @@ public interface ReadOnlyKeyValueStore<K, V> {
 
     /** Returns the number of entries in this instance. It is an estimate if there are more than a few thousand. */
     long approximateNumEntries();
+
+    /**
+     * Returns a view that reads with an isolation level. The default is this object, which suits a store that does not
+     * distinguish committed from uncommitted changes.
+     */
+    default ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return this;
+    }
 }

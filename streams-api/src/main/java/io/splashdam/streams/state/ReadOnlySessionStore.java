@@ -2,6 +2,7 @@ package io.splashdam.streams.state;
 
 import io.splashdam.streams.kstream.Windowed;
 import java.time.Instant;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,5 +70,13 @@ public interface ReadOnlySessionStore<K, V> {
     default KeyValueIterator<Windowed<K>, V> backwardFindSessions(
             @Nullable K keyFrom, @Nullable K keyTo, Instant earliestEnd, Instant latestStart) {
         return backwardFindSessions(keyFrom, keyTo, earliestEnd.toEpochMilli(), latestStart.toEpochMilli());
+    }
+
+    /**
+     * Returns a view that reads with an isolation level. The default is this object, which suits a store that does not
+     * distinguish committed from uncommitted changes.
+     */
+    default ReadOnlySessionStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return this;
     }
 }

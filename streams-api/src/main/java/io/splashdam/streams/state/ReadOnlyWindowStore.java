@@ -2,6 +2,7 @@ package io.splashdam.streams.state;
 
 import io.splashdam.streams.kstream.Windowed;
 import java.time.Instant;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,4 +42,12 @@ public interface ReadOnlyWindowStore<K, V> {
 
     /** Returns all windows in descending order. */
     KeyValueIterator<Windowed<K>, V> backwardAll();
+
+    /**
+     * Returns a view that reads with an isolation level. The default is this object, which suits a store that does not
+     * distinguish committed from uncommitted changes.
+     */
+    default ReadOnlyWindowStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return this;
+    }
 }

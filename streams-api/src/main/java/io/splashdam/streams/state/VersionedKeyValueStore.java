@@ -2,6 +2,7 @@ package io.splashdam.streams.state;
 
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.processor.StateStore;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,4 +27,12 @@ public interface VersionedKeyValueStore<K, V> extends StateStore, ReadOnlyVersio
     /** Stores null as a version. Returns the version that was valid at that time, or null. */
     @Nullable
     VersionedRecord<V> delete(K key, long timestamp);
+
+    /**
+     * Returns a view that reads with an isolation level. The default is this object, which suits a store that does not
+     * distinguish committed from uncommitted changes.
+     */
+    default VersionedKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return this;
+    }
 }
