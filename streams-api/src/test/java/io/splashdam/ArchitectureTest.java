@@ -62,6 +62,7 @@ class ArchitectureTest {
             Set.of("engine.operator.table"),
             Set.of("engine.operator"),
             Set.of("engine.stores", "picture"),
+            Set.of("engine.stores.typed"),
             Set.of("engine.topology"),
             Set.of("engine.metrics", "engine.serde", "engine.time"));
 

@@ -44,6 +44,7 @@ public final class KeyValueStore {
     private int sortedCount;
 
     private final @Nullable VersionChanges versionChanges;
+    private volatile boolean isOpen = true;
     private @Nullable Expiry expiry;
     private byte @Nullable [] deletedBelow;
     private byte[][] lookupKeys = new byte[16][];
@@ -67,6 +68,15 @@ public final class KeyValueStore {
     /** Returns the name of the store. */
     public String name() {
         return spec.name();
+    }
+
+    /** Returns false if the store has been closed. May be called by any thread. */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    void onClosed() {
+        isOpen = false;
     }
 
     /** Returns the changelog offset at which a restore continues, or {@link StateBackend#NO_POSITION}. */

@@ -239,6 +239,7 @@ public final class StateStores implements AutoCloseable {
                 write();
             }
         } finally {
+            stores.forEach(KeyValueStore::onClosed);
             backend.close();
         }
     }

@@ -13,9 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param isLogged true if the store has a changelog. Without one the store is empty after a restart.
  * @param shape the structure of the keys and the retention time
  * @param changelogConfig topic settings of the changelog by their Kafka names
+ * @param type where the entries are kept
  */
 public record StoreSpec(
-        String name, ValueLayout layout, boolean isLogged, StoreShape shape, Map<String, String> changelogConfig) {
+        String name,
+        ValueLayout layout,
+        boolean isLogged,
+        StoreShape shape,
+        Map<String, String> changelogConfig,
+        StoreType type) {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
 
     /** Creates the specification of a key-value store. */
@@ -25,17 +31,22 @@ public record StoreSpec(
 
     /** Creates the specification of a store without additional changelog settings. */
     public StoreSpec(String name, ValueLayout layout, boolean isLogged, StoreShape shape) {
-        this(name, layout, isLogged, shape, Map.of());
+        this(name, layout, isLogged, shape, Map.of(), StoreType.BuiltIn.DEFAULT);
+    }
+
+    /** Returns a copy with another type. */
+    public StoreSpec withType(StoreType chosen) {
+        return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen);
     }
 
     /** Returns a copy with other changelog settings. */
     public StoreSpec withChangelogConfig(Map<String, String> config) {
-        return new StoreSpec(name, layout, isLogged, shape, config);
+        return new StoreSpec(name, layout, isLogged, shape, config, type);
     }
 
     /** Returns a copy with or without a changelog. */
     public StoreSpec withLogging(boolean isToBeLogged) {
-        return new StoreSpec(name, layout, isToBeLogged, shape, isToBeLogged ? changelogConfig : Map.of());
+        return new StoreSpec(name, layout, isToBeLogged, shape, isToBeLogged ? changelogConfig : Map.of(), type);
     }
 
     /** Validates the specification and copies the settings of the changelog. */
@@ -57,6 +68,8 @@ public record StoreSpec(
      * not expire.
      */
     public @Nullable StoreSpec expiry() {
-        return shape.isExpiring() ? new StoreSpec(name + "-expiry", ValueLayout.PLAIN, isLogged) : null;
+        return shape.isExpiring()
+                ? new StoreSpec(name + "-expiry", ValueLayout.PLAIN, isLogged).withType(new StoreType.Companion(name))
+                : null;
     }
 }

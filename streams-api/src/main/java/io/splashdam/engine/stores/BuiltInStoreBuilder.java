@@ -106,7 +106,8 @@ public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBui
                 spec.layout(),
                 spec.isLogged(),
                 StoreShape.expiring(ttl.toMillis()),
-                spec.changelogConfig());
+                spec.changelogConfig(),
+                spec.type());
         return this;
     }
 

@@ -13,7 +13,7 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /** A store of bytes in its own types. Owned by the task's thread. */
-class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> {
+class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, TaskStore {
     private final io.splashdam.state.KeyValueStore store;
     private final Codec<K> keySerde;
     private final Codec<V> valueSerde;
@@ -27,8 +27,8 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> 
     }
 
     @Override
-    public String name() {
-        return store.name();
+    public io.splashdam.state.KeyValueStore viewed() {
+        return store;
     }
 
     private int slot(K key) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A global store as processors see it: to be asked, not written. Owned by the task's thread; ranges are walked page by page. */
-class SharedView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> {
+class SharedView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, TaskStore {
     private final String name;
     private final SharedStore shared;
     private final Codec<K> keySerde;
@@ -24,8 +24,8 @@ class SharedView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V> {
     }
 
     @Override
-    public String name() {
-        return name;
+    public io.splashdam.state.KeyValueStore viewed() {
+        return shared.read(store -> store);
     }
 
     private V value(byte[] bytes) {

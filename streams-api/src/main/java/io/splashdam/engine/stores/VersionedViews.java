@@ -81,7 +81,7 @@ public final class VersionedViews {
         }
     }
 
-    private static final class OfTask<K, V> implements VersionedKeyValueStore<K, V> {
+    private static final class OfTask<K, V> implements VersionedKeyValueStore<K, V>, TaskStore {
         private final VersionedStore store;
         private final Codec<K> keySerde;
         private final Codec<V> valueSerde;
@@ -95,8 +95,8 @@ public final class VersionedViews {
         }
 
         @Override
-        public String name() {
-            return store.entries().name();
+        public KeyValueStore viewed() {
+            return store.entries();
         }
 
         @Override

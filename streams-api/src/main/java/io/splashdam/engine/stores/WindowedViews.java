@@ -144,7 +144,7 @@ public final class WindowedViews {
         }
     }
 
-    private static class TaskWindows<K, V> extends Windows<K, V> implements WindowStore<K, V> {
+    private static class TaskWindows<K, V> extends Windows<K, V> implements WindowStore<K, V>, TaskStore {
         private final io.splashdam.state.WindowStore store;
         private final Codec<V> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
@@ -156,8 +156,35 @@ public final class WindowedViews {
         }
 
         @Override
-        public String name() {
-            return store.entries().name();
+        public KeyValueStore viewed() {
+            return store.entries();
+        }
+
+        @Override
+        public WindowStoreIterator<V> backwardFetch(K key, long timeFromMs, long timeToMs) {
+            return WindowEntries.byStart(entries.entries(0, key, key, timeFromMs, timeToMs, true));
+        }
+
+        @Override
+        public KeyValueIterator<Windowed<K>, V> fetch(
+                @Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
+            return entries.entries(0, keyFrom, keyTo, timeFromMs, timeToMs);
+        }
+
+        @Override
+        public KeyValueIterator<Windowed<K>, V> backwardFetch(
+                @Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
+            return entries.entries(0, keyFrom, keyTo, timeFromMs, timeToMs, true);
+        }
+
+        @Override
+        public KeyValueIterator<Windowed<K>, V> fetchAll(long timeFromMs, long timeToMs) {
+            return fetch(null, null, timeFromMs, timeToMs);
+        }
+
+        @Override
+        public KeyValueIterator<Windowed<K>, V> backwardFetchAll(long timeFromMs, long timeToMs) {
+            return backwardFetch(null, null, timeFromMs, timeToMs);
         }
 
         @Override
@@ -233,7 +260,7 @@ public final class WindowedViews {
         }
     }
 
-    private static final class TaskSessions<K, V> extends Sessions<K, V> implements SessionStore<K, V> {
+    private static final class TaskSessions<K, V> extends Sessions<K, V> implements SessionStore<K, V>, TaskStore {
         private final io.splashdam.state.SessionStore store;
         private final Codec<V> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
@@ -245,8 +272,8 @@ public final class WindowedViews {
         }
 
         @Override
-        public String name() {
-            return store.entries().name();
+        public KeyValueStore viewed() {
+            return store.entries();
         }
 
         @Override

@@ -1,36 +1,101 @@
 package io.splashdam.streams.state;
 
 import io.splashdam.engine.stores.StoreView;
+import io.splashdam.streams.state.internals.StateStoreProvider;
 
 /**
  * Creates the types for queries: {@code StoreQueryParameters.fromNameAndType("counts",
  * QueryableStoreTypes.keyValueStore())}.
  */
 public final class QueryableStoreTypes {
-    private QueryableStoreTypes() {}
+    /** Creates an instance, which has no use. It exists because Kafka Streams has this constructor. */
+    public QueryableStoreTypes() {}
 
     /** Returns the type of a key-value store. */
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, V>> keyValueStore() {
-        return new StoreView<>(StoreView.Kind.KEY_VALUE);
+        return new KeyValueStoreType<>();
     }
 
     /** Returns the type of a key-value store, with the timestamps of the values. */
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> timestampedKeyValueStore() {
-        return new StoreView<>(StoreView.Kind.TIMESTAMPED_KEY_VALUE);
+        return new TimestampedKeyValueStoreType<>();
     }
 
     /** Returns the type of a window store. */
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, V>> windowStore() {
-        return new StoreView<>(StoreView.Kind.WINDOW);
+        return new WindowStoreType<>();
     }
 
     /** Returns the type of a window store, with the timestamps of the values. */
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> timestampedWindowStore() {
-        return new StoreView<>(StoreView.Kind.TIMESTAMPED_WINDOW);
+        return new TimestampedWindowStoreType<>();
     }
 
     /** Returns the type of a session store. */
     public static <K, V> QueryableStoreType<ReadOnlySessionStore<K, V>> sessionStore() {
-        return new StoreView<>(StoreView.Kind.SESSION);
+        return new SessionStoreType<>();
+    }
+
+    /** The type that {@link #keyValueStore} returns. */
+    public static class KeyValueStoreType<K, V> extends StoreView<ReadOnlyKeyValueStore<K, V>> {
+        KeyValueStoreType() {
+            super(Kind.KEY_VALUE);
+        }
+
+        @Override
+        public ReadOnlyKeyValueStore<K, V> create(StateStoreProvider storeProvider, String storeName) {
+            return super.create(storeProvider, storeName);
+        }
+    }
+
+    /** The type that {@link #timestampedKeyValueStore} returns. */
+    public static class TimestampedKeyValueStoreType<K, V>
+            extends StoreView<ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>>> {
+        TimestampedKeyValueStoreType() {
+            super(Kind.TIMESTAMPED_KEY_VALUE);
+        }
+
+        @Override
+        public ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>> create(
+                StateStoreProvider storeProvider, String storeName) {
+            return super.create(storeProvider, storeName);
+        }
+    }
+
+    /** The type that {@link #windowStore} returns. */
+    public static class WindowStoreType<K, V> extends StoreView<ReadOnlyWindowStore<K, V>> {
+        WindowStoreType() {
+            super(Kind.WINDOW);
+        }
+
+        @Override
+        public ReadOnlyWindowStore<K, V> create(StateStoreProvider storeProvider, String storeName) {
+            return super.create(storeProvider, storeName);
+        }
+    }
+
+    /** The type that {@link #timestampedWindowStore} returns. */
+    public static class TimestampedWindowStoreType<K, V>
+            extends StoreView<ReadOnlyWindowStore<K, ValueAndTimestamp<V>>> {
+        TimestampedWindowStoreType() {
+            super(Kind.TIMESTAMPED_WINDOW);
+        }
+
+        @Override
+        public ReadOnlyWindowStore<K, ValueAndTimestamp<V>> create(StateStoreProvider storeProvider, String storeName) {
+            return super.create(storeProvider, storeName);
+        }
+    }
+
+    /** The type that {@link #sessionStore} returns. */
+    public static class SessionStoreType<K, V> extends StoreView<ReadOnlySessionStore<K, V>> {
+        SessionStoreType() {
+            super(Kind.SESSION);
+        }
+
+        @Override
+        public ReadOnlySessionStore<K, V> create(StateStoreProvider storeProvider, String storeName) {
+            return super.create(storeProvider, storeName);
+        }
     }
 }

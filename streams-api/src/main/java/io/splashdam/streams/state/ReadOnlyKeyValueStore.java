@@ -8,8 +8,11 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a key-value store. Iterators return the entries of each partition in the order of the bytes of their keys.
- * The view of a running application may be used by any thread, and that of a processor only by its task's thread.
+ * Reads a key-value store. Iterators return the entries of each partition in the order of the bytes of their keys. The
+ * view of a running application may be used by any thread, and that of a processor only by its task's thread.
+ *
+ * <p>The stores of this library implement all methods. In other stores, those with a default may throw an {@link
+ * UnsupportedOperationException}.
  */
 public interface ReadOnlyKeyValueStore<K, V> {
     /** Returns the value of a key, or null. */
@@ -20,7 +23,9 @@ public interface ReadOnlyKeyValueStore<K, V> {
     KeyValueIterator<K, V> range(@Nullable K from, @Nullable K to);
 
     /** Returns the entries between two keys in descending order. */
-    KeyValueIterator<K, V> reverseRange(@Nullable K from, @Nullable K to);
+    default KeyValueIterator<K, V> reverseRange(@Nullable K from, @Nullable K to) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement reverseRange");
+    }
 
     /** Returns all entries. */
     KeyValueIterator<K, V> all();
@@ -36,10 +41,14 @@ public interface ReadOnlyKeyValueStore<K, V> {
     }
 
     /** Returns all entries in descending order. */
-    KeyValueIterator<K, V> reverseAll();
+    default KeyValueIterator<K, V> reverseAll() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement reverseAll");
+    }
 
     /** Returns the entries whose keys begin with the bytes of a prefix. */
-    <PS extends Serializer<P>, P> KeyValueIterator<K, V> prefixScan(P prefix, PS prefixKeySerializer);
+    default <PS extends Serializer<P>, P> KeyValueIterator<K, V> prefixScan(P prefix, PS prefixKeySerializer) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement prefixScan");
+    }
 
     /** Returns the number of entries in this instance. It is an estimate if there are more than a few thousand. */
     long approximateNumEntries();

@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a session store. Sessions older than its retention are not found. Numbers are milliseconds since 1970. Ranges
- * of keys include both ends, and null means no bound. The view of a running application may be used by any thread,
- * and that of a processor only by its task's thread.
+ * of keys include both ends, and null means no bound. The view of a running application may be used by any thread, and
+ * that of a processor only by its task's thread.
+ *
+ * <p>The stores of this library implement all methods. In other stores, those with a default may throw an {@link
+ * UnsupportedOperationException}.
  */
 public interface ReadOnlySessionStore<K, V> {
     /** Returns the sessions of a key in the order of their ends and starts. */
@@ -18,15 +21,20 @@ public interface ReadOnlySessionStore<K, V> {
     KeyValueIterator<Windowed<K>, V> fetch(@Nullable K keyFrom, @Nullable K keyTo);
 
     /** Returns the value of the session with exactly this start and end, or null. */
-    @Nullable
-    V fetchSession(K key, long sessionStartMs, long sessionEndMs);
+    default @Nullable V fetchSession(K key, long sessionStartMs, long sessionEndMs) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement fetchSession");
+    }
 
     /** Returns the sessions of a key that end at the first time or later, and start at the second time or earlier. */
-    KeyValueIterator<Windowed<K>, V> findSessions(K key, long earliestEndMs, long latestStartMs);
+    default KeyValueIterator<Windowed<K>, V> findSessions(K key, long earliestEndMs, long latestStartMs) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement findSessions");
+    }
 
     /** Returns the sessions of a range of keys that overlap an interval. */
-    KeyValueIterator<Windowed<K>, V> findSessions(
-            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs);
+    default KeyValueIterator<Windowed<K>, V> findSessions(
+            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement findSessions");
+    }
 
     /** Returns the sessions of a key, the latest first. */
     default KeyValueIterator<Windowed<K>, V> backwardFetch(K key) {
@@ -39,11 +47,15 @@ public interface ReadOnlySessionStore<K, V> {
     }
 
     /** Returns the sessions of a key that overlap an interval, the latest first. */
-    KeyValueIterator<Windowed<K>, V> backwardFindSessions(K key, long earliestEndMs, long latestStartMs);
+    default KeyValueIterator<Windowed<K>, V> backwardFindSessions(K key, long earliestEndMs, long latestStartMs) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement backwardFindSessions");
+    }
 
     /** Returns the sessions of a range of keys that overlap an interval, in descending order. */
-    KeyValueIterator<Windowed<K>, V> backwardFindSessions(
-            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs);
+    default KeyValueIterator<Windowed<K>, V> backwardFindSessions(
+            @Nullable K keyFrom, @Nullable K keyTo, long earliestEndMs, long latestStartMs) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement backwardFindSessions");
+    }
 
     /** Returns the value of the session with exactly this start and end, or null. */
     default @Nullable V fetchSession(K key, Instant sessionStart, Instant sessionEnd) {

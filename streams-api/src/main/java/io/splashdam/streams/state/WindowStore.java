@@ -21,31 +21,57 @@ public interface WindowStore<K, V> extends StateStore, ReadOnlyWindowStore<K, V>
 
     /** Returns the windows of a key, the latest first. */
     default WindowStoreIterator<V> backwardFetch(K key, long timeFromMs, long timeToMs) {
-        return backwardFetch(key, Instant.ofEpochMilli(timeFromMs), Instant.ofEpochMilli(timeToMs));
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement backwardFetch");
     }
 
     /**
-     * Returns the windows of the keys between two keys, both inclusive. Null means no bound. Older segments come
-     * first.
+     * Returns the windows of the keys between two keys, both inclusive. Null means no bound. Older segments come first.
      */
-    default KeyValueIterator<Windowed<K>, V> fetch(
-            @Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
-        return fetch(keyFrom, keyTo, Instant.ofEpochMilli(timeFromMs), Instant.ofEpochMilli(timeToMs));
-    }
+    KeyValueIterator<Windowed<K>, V> fetch(@Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs);
 
     /** Returns the windows of the keys between two keys in descending order. */
     default KeyValueIterator<Windowed<K>, V> backwardFetch(
             @Nullable K keyFrom, @Nullable K keyTo, long timeFromMs, long timeToMs) {
-        return backwardFetch(keyFrom, keyTo, Instant.ofEpochMilli(timeFromMs), Instant.ofEpochMilli(timeToMs));
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement backwardFetch");
     }
 
     /** Returns the windows of all keys. */
-    default KeyValueIterator<Windowed<K>, V> fetchAll(long timeFromMs, long timeToMs) {
-        return fetchAll(Instant.ofEpochMilli(timeFromMs), Instant.ofEpochMilli(timeToMs));
-    }
+    KeyValueIterator<Windowed<K>, V> fetchAll(long timeFromMs, long timeToMs);
 
     /** Returns the windows of all keys in descending order. */
     default KeyValueIterator<Windowed<K>, V> backwardFetchAll(long timeFromMs, long timeToMs) {
-        return backwardFetchAll(Instant.ofEpochMilli(timeFromMs), Instant.ofEpochMilli(timeToMs));
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement backwardFetchAll");
+    }
+
+    @Override
+    default WindowStoreIterator<V> fetch(K key, Instant timeFrom, Instant timeTo) {
+        return fetch(key, timeFrom.toEpochMilli(), timeTo.toEpochMilli());
+    }
+
+    @Override
+    default WindowStoreIterator<V> backwardFetch(K key, Instant timeFrom, Instant timeTo) {
+        return backwardFetch(key, timeFrom.toEpochMilli(), timeTo.toEpochMilli());
+    }
+
+    @Override
+    default KeyValueIterator<Windowed<K>, V> fetch(
+            @Nullable K keyFrom, @Nullable K keyTo, Instant timeFrom, Instant timeTo) {
+        return fetch(keyFrom, keyTo, timeFrom.toEpochMilli(), timeTo.toEpochMilli());
+    }
+
+    @Override
+    default KeyValueIterator<Windowed<K>, V> backwardFetch(
+            @Nullable K keyFrom, @Nullable K keyTo, Instant timeFrom, Instant timeTo) {
+        return backwardFetch(keyFrom, keyTo, timeFrom.toEpochMilli(), timeTo.toEpochMilli());
+    }
+
+    @Override
+    default KeyValueIterator<Windowed<K>, V> fetchAll(Instant timeFrom, Instant timeTo) {
+        return fetchAll(timeFrom.toEpochMilli(), timeTo.toEpochMilli());
+    }
+
+    @Override
+    default KeyValueIterator<Windowed<K>, V> backwardFetchAll(Instant timeFrom, Instant timeTo) {
+        return backwardFetchAll(timeFrom.toEpochMilli(), timeTo.toEpochMilli());
     }
 }
