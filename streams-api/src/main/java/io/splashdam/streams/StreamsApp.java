@@ -21,6 +21,7 @@ import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ReadOnlySessionStore;
@@ -94,6 +95,9 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     StreamsApp(ProcessorTopology topology, AppConfig config, LogClient logClient, InstanceContext context) {
+        if (topology.subTopologies().isEmpty() && topology.globals().isEmpty()) {
+            throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
+        }
         this.context = context;
         this.topology = topology.snapshot();
         this.config = config;

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.dsl.DslGlobalTable;
 import io.splashdam.engine.dsl.DslStream;
 import io.splashdam.engine.dsl.Graph;
@@ -16,6 +17,7 @@ import io.splashdam.engine.topology.ConnectorRef;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.engine.topology.TopologyBuilder;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
@@ -29,6 +31,7 @@ import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serde;
@@ -47,10 +50,10 @@ import org.apache.kafka.common.serialization.Serde;
  * Topology topology = builder.build();
  * }</pre>
  *
- * <p>Not thread-safe. A call that makes the topology invalid throws a {@link TopologyException}.
+ * <p>Not thread-safe. {@link #build} throws a {@link TopologyException} if names, topics or stores conflict.
  */
 public class StreamsBuilder {
-    private final Graph graph = new Graph();
+    private final Graph graph = new Graph(TopologyBuilder.deferring());
 
     /** Creates a builder. */
     public StreamsBuilder() {}
@@ -91,6 +94,8 @@ public class StreamsBuilder {
      * streams share the source, with the serdes and the timestamp extractor of the first.
      */
     public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
+        Objects.requireNonNull(topics, "topics can't be null");
+        Objects.requireNonNull(consumed, "consumed can't be null");
         String name = graph.streamSource(topics, consumed);
         return new DslStream<>(graph, name, consumed.keySerde(), consumed.valueSerde(), false);
     }
@@ -105,6 +110,8 @@ public class StreamsBuilder {
 
     /** Reads the topics whose names match a pattern when the application starts. */
     public <K, V> KStream<K, V> stream(Pattern topicPattern, Consumed<K, V> consumed) {
+        Objects.requireNonNull(topicPattern, "topicPattern can't be null");
+        Objects.requireNonNull(consumed, "consumed can't be null");
         String name = graph.streamSource(topicPattern, consumed);
         return new DslStream<>(graph, name, consumed.keySerde(), consumed.valueSerde(), false);
     }
@@ -118,6 +125,7 @@ public class StreamsBuilder {
 
     /** Reads a topic as a table, which holds the latest value of each key. */
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed) {
+        Objects.requireNonNull(consumed, "consumed can't be null");
         return table(topic, consumed, Materialized.with(consumed.keySerde(), consumed.valueSerde()));
     }
 
@@ -126,6 +134,7 @@ public class StreamsBuilder {
      * store.
      */
     public <K, V> KTable<K, V> table(String topic, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         return table(topic, Consumed.with(materialized.keySerde(), materialized.valueSerde()), materialized);
     }
 
@@ -134,6 +143,9 @@ public class StreamsBuilder {
      * store.
      */
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(topic, "topic can't be null");
+        Objects.requireNonNull(consumed, "consumed can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Serde<K> keys = consumed.keySerde() != null ? consumed.keySerde() : materialized.keySerde();
         Serde<V> values = consumed.valueSerde() != null ? consumed.valueSerde() : materialized.valueSerde();
         expectNoWatermarks(topic, consumed);
@@ -161,6 +173,7 @@ public class StreamsBuilder {
 
     /** Reads a topic as a table of which every instance holds all partitions. */
     public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed) {
+        Objects.requireNonNull(consumed, "consumed can't be null");
         return globalTable(topic, consumed, Materialized.with(consumed.keySerde(), consumed.valueSerde()));
     }
 
@@ -169,6 +182,7 @@ public class StreamsBuilder {
      * store.
      */
     public <K, V> GlobalKTable<K, V> globalTable(String topic, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         return globalTable(topic, Consumed.with(materialized.keySerde(), materialized.valueSerde()), materialized);
     }
 
@@ -178,6 +192,9 @@ public class StreamsBuilder {
      */
     public <K, V> GlobalKTable<K, V> globalTable(
             String topic, Consumed<K, V> consumed, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(topic, "topic can't be null");
+        Objects.requireNonNull(consumed, "consumed can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         if (materialized.shape().kind() == StoreShape.Kind.VERSIONED) {
             throw new TopologyException("A global table cannot have versions, but " + topic
                     + " is to be kept in a versioned store; take another store, or table()");
@@ -206,6 +223,10 @@ public class StreamsBuilder {
      */
     public <K, V> StreamsBuilder addGlobalStore(
             StoreBuilder<?> store, String topic, Consumed<K, V> consumed, ProcessorSupplier<K, V, ?, ?> supplier) {
+        Objects.requireNonNull(store, "storeBuilder can't be null");
+        Objects.requireNonNull(topic, "topic can't be null");
+        Objects.requireNonNull(consumed, "consumed can't be null");
+        Arguments.checkSupplier(supplier, "stateUpdateSupplier");
         addGlobal(
                 BuiltInStoreBuilder.of(store).spec().withLogging(false),
                 BuiltInStoreBuilder.of(store).serdes(),
@@ -243,6 +264,7 @@ public class StreamsBuilder {
 
     /** Adds a store, which processors can then be connected to by its name. */
     public StreamsBuilder addStateStore(StoreBuilder<?> store) {
+        Objects.requireNonNull(store, "builder can't be null");
         graph.addStore(store);
         return this;
     }
@@ -255,10 +277,10 @@ public class StreamsBuilder {
     /**
      * Returns the topology, to which further nodes can be added.
      *
-     * @throws TopologyException if it has no source
+     * @throws TopologyException if the topology is invalid
      */
     public Topology build() {
-        graph.builder().build();
+        graph.builder().throwDeferred();
         return new Topology(graph);
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.dsl.Graph;
 import io.splashdam.engine.dsl.UserChoices;
 import io.splashdam.engine.processor.ProcessorOperator;
@@ -9,6 +10,8 @@ import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SinkTopicExtractor;
 import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.engine.topology.TopologyBuilder;
+import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
@@ -16,6 +19,7 @@ import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
@@ -54,7 +58,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
 
     /** Creates an empty topology. */
     public Topology() {
-        this(new Graph());
+        this(new Graph(new TopologyBuilder()));
     }
 
     /** Creates an empty topology. The settings that determine how it runs are those of the application. */
@@ -186,13 +190,13 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
 
     /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(String name, Pattern topicPattern) {
-        return source(name, null, null, null, null, topicPattern);
+        return source(name, null, null, null, null, checked(topicPattern));
     }
 
     /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(
             io.splashdam.streams.@Nullable AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
-        return source(name, offsetReset, null, null, null, topicPattern);
+        return source(name, offsetReset, null, null, null, checked(topicPattern));
     }
 
     /**
@@ -207,7 +211,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
 
     /** Adds a source that reads the topics whose names match a pattern when the application starts. */
     public Topology addSource(TimestampExtractor timestampExtractor, String name, Pattern topicPattern) {
-        return source(name, null, timestampExtractor, null, null, topicPattern);
+        return source(name, null, timestampExtractor, null, null, checked(topicPattern));
     }
 
     /** Adds a source that reads the topics whose names match a pattern when the application starts. */
@@ -216,7 +220,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             TimestampExtractor timestampExtractor,
             String name,
             Pattern topicPattern) {
-        return source(name, offsetReset, timestampExtractor, null, null, topicPattern);
+        return source(name, offsetReset, timestampExtractor, null, null, checked(topicPattern));
     }
 
     /**
@@ -239,7 +243,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             @Nullable Deserializer<?> keyDeserializer,
             @Nullable Deserializer<?> valueDeserializer,
             Pattern topicPattern) {
-        return source(name, null, null, keyDeserializer, valueDeserializer, topicPattern);
+        return source(name, null, null, keyDeserializer, valueDeserializer, checked(topicPattern));
     }
 
     /** Adds a source that reads the topics whose names match a pattern when the application starts. */
@@ -249,7 +253,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             @Nullable Deserializer<?> keyDeserializer,
             @Nullable Deserializer<?> valueDeserializer,
             Pattern topicPattern) {
-        return source(name, offsetReset, null, keyDeserializer, valueDeserializer, topicPattern);
+        return source(name, offsetReset, null, keyDeserializer, valueDeserializer, checked(topicPattern));
     }
 
     /**
@@ -280,7 +284,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             @Nullable Deserializer<?> keyDeserializer,
             @Nullable Deserializer<?> valueDeserializer,
             Pattern topicPattern) {
-        return source(name, offsetReset, timestampExtractor, keyDeserializer, valueDeserializer, topicPattern);
+        return source(name, offsetReset, timestampExtractor, keyDeserializer, valueDeserializer, checked(topicPattern));
     }
 
     /**
@@ -325,6 +329,10 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
         return this;
     }
 
+    private static Pattern checked(Pattern topicPattern) {
+        return Objects.requireNonNull(topicPattern, "topicPattern cannot be null");
+    }
+
     private static @Nullable Serde<?> reading(@Nullable Deserializer<?> deserializer) {
         return deserializer == null ? null : Codecs.sides(null, deserializer);
     }
@@ -332,6 +340,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
     /** Adds a processor and the stores that its supplier provides. */
     public <KIn, VIn, KOut, VOut> Topology addProcessor(
             String name, ProcessorSupplier<KIn, VIn, KOut, VOut> supplier, String... parentNames) {
+        Arguments.checkSupplier(supplier, "processorSupplier");
         graph.add(new ProcessorNode(name, List.of(parentNames), ProcessorOperator.of(supplier), List.of()));
         BuiltInStoreBuilder.storesOf(supplier).forEach(store -> addStateStore(store, name));
         return this;
@@ -414,6 +423,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             @Nullable Serializer<?> valueSerializer,
             @Nullable StreamPartitioner<?, ?> partitioner,
             String... parentNames) {
+        Objects.requireNonNull(topic, "topic cannot be null");
         Serde<?> keys = keySerializer == null ? null : Codecs.sides(keySerializer, null);
         graph.add(new SinkNode(
                 name,
@@ -427,14 +437,14 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
     }
 
     /** Adds a store and connects it to processors. */
-    public Topology addStateStore(StoreBuilder<?> storeBuilder, String... processorNames) {
+    public Topology addStateStore(StoreBuilder<?> storeBuilder, String @Nullable ... processorNames) {
         graph.addStore(storeBuilder);
-        return connect(storeBuilder.name(), processorNames);
+        return processorNames == null ? this : connect(storeBuilder.name(), processorNames);
     }
 
     private Topology connect(String store, String... processorNames) {
         for (String processor : processorNames) {
-            graph.builder().connect(processor, store);
+            graph.builder().connect(Objects.requireNonNull(processor, "processor cannot be null"), store);
         }
         return this;
     }
@@ -469,6 +479,10 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             String topic,
             String processorName,
             ProcessorSupplier<KIn, VIn, Void, Void> stateUpdateSupplier) {
+        Objects.requireNonNull(sourceName, "name cannot be null");
+        Objects.requireNonNull(topic, "topic cannot be null");
+        Objects.requireNonNull(processorName, "name cannot be null");
+        Arguments.checkSupplier(stateUpdateSupplier, "stateUpdateSupplier");
         graph.addGlobal(
                 storeBuilder,
                 new SourceNode(
@@ -516,6 +530,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
             String topic,
             String processorName,
             ProcessorSupplier<KIn, VIn, Void, Void> stateUpdateSupplier) {
+        Objects.requireNonNull(storeBuilder, "storeBuilder cannot be null");
         source(
                 sourceName,
                 io.splashdam.streams.AutoOffsetReset.earliest(),
@@ -530,6 +545,10 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
 
     /** Connects a processor to stores that have been added. */
     public Topology connectProcessorAndStateStores(String processorName, String... stateStoreNames) {
+        Objects.requireNonNull(processorName, "processorName cannot be null");
+        if (stateStoreNames.length == 0) {
+            throw new TopologyException("no stores are named for processor " + processorName + "; name at least one");
+        }
         for (String store : stateStoreNames) {
             graph.builder().connect(processorName, store);
         }

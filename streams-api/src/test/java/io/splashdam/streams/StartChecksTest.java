@@ -9,6 +9,7 @@ import io.splashdam.embedded.Embedded;
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.runtime.ProcessingFailure;
 import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.testing.MemoryLog;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SourceNode;
@@ -167,15 +168,25 @@ class StartChecksTest {
     }
 
     @Test
+    void anApplicationNeedsASource() {
+        AppConfig config = AppConfig.parse(Map.of("application.id", "empty"));
+        assertThatThrownBy(() -> new StreamsApp(new StreamsBuilder().build(), config, new MemoryLog(1)))
+                .isInstanceOf(TopologyException.class)
+                .hasMessageContaining("no source");
+    }
+
+    @Test
     void aNameIsUsedOnce() {
         KStream<String, String> in = stream("in").filter((k, v) -> true, Named.as("same"));
-        assertThatThrownBy(() -> in.mapValues(value -> value, Named.as("same")))
+        in.mapValues(value -> value, Named.as("same"));
+        assertThatThrownBy(builder::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("two nodes are named same")
                 .hasMessageContaining("Named.as");
-        builder.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("store"), STRING, STRING));
-        assertThatThrownBy(() -> builder.addStateStore(
-                        Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("store"), STRING, Serdes.Long())))
+        StreamsBuilder stores = new StreamsBuilder();
+        stores.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("store"), STRING, STRING));
+        stores.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("store"), STRING, Serdes.Long()));
+        assertThatThrownBy(stores::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("two stores are named store")
                 .hasMessageContaining("Materialized.as");

@@ -52,7 +52,7 @@ final class DslBranches<K, V> implements BranchedKStream<K, V> {
 
     @Override
     public BranchedKStream<K, V> branch(Predicate<? super K, ? super V> predicate) {
-        return branch(predicate, Branched.as(null));
+        return branch(predicate, unnamed());
     }
 
     @Override
@@ -68,7 +68,7 @@ final class DslBranches<K, V> implements BranchedKStream<K, V> {
 
     @Override
     public Map<String, KStream<K, V>> defaultBranch() {
-        return defaultBranch(Branched.as(null));
+        return defaultBranch(unnamed());
     }
 
     @Override
@@ -99,5 +99,9 @@ final class DslBranches<K, V> implements BranchedKStream<K, V> {
             parts.put(name, part);
         }
         return name;
+    }
+
+    private static <K, V> Branched<K, V> unnamed() {
+        return Branched.withFunction(branch -> branch);
     }
 }

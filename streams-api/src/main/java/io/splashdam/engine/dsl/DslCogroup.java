@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.WithoutFlush;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,8 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
     @Override
     public <V> CogroupedKStream<K, A> cogroup(
             KGroupedStream<K, V> grouped, Aggregator<? super K, ? super V, A> aggregator) {
+        Objects.requireNonNull(grouped, "groupedStream can't be null");
+        Objects.requireNonNull(aggregator, "aggregator can't be null");
         streams.put((DslGroupedStream<K, V>) grouped, (Aggregator<Object, Object, Object>)
                 (Aggregator<?, ?, ?>) aggregator);
         return this;
@@ -49,31 +55,32 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
 
     @Override
     public KTable<K, A> aggregate(Initializer<A> initializer) {
-        return aggregate(initializer, null, Materialized.with(null, null));
+        return aggregate(initializer, UNNAMED, Materialized.with(null, null));
     }
 
     @Override
-    public KTable<K, A> aggregate(Initializer<A> initializer, @Nullable Named named) {
+    public KTable<K, A> aggregate(Initializer<A> initializer, Named named) {
         return aggregate(initializer, named, Materialized.with(null, null));
     }
 
     @Override
     public KTable<K, A> aggregate(Initializer<A> initializer, Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, null, materialized);
+        return aggregate(initializer, UNNAMED, materialized);
     }
 
     @Override
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
-    public KTable<K, A> aggregate(
-            Initializer<A> initializer, @Nullable Named named, Materialized<K, A, ?> materialized) {
+    public KTable<K, A> aggregate(Initializer<A> initializer, Named named, Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Initializer<Object> first = (Initializer<Object>) initializer;
         String store = graph.storeName(materialized.named(), AGGREGATE);
         Serde<K> keys = keySerde(materialized);
         StoredTable table = StoredTable.of(store, materialized, keys, materialized.valueSerde());
         TableRequirements demand = new TableRequirements();
         table.addTo(graph);
-        String merge =
-                merged(named, store, keys, add -> Aggregate.of(table.kept(), demand, first::apply, add::apply, true));
+        String merge = merged(
+                given(named), store, keys, add -> Aggregate.of(table.kept(), demand, first::apply, add::apply, true));
         return new DslTable<>(
                 graph,
                 merge,
@@ -85,16 +92,19 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
 
     @Override
     public <W extends Window> TimeWindowedCogroupedKStream<K, A> windowedBy(Windows<W> windows) {
+        Objects.requireNonNull(windows, "windows can't be null");
         return new DslCogroupTimeWindows<>(graph, this, new WindowCut.Fixed(windows));
     }
 
     @Override
     public TimeWindowedCogroupedKStream<K, A> windowedBy(SlidingWindows windows) {
+        Objects.requireNonNull(windows, "slidingWindows can't be null");
         return new DslCogroupTimeWindows<>(graph, this, new WindowCut.Sliding(windows));
     }
 
     @Override
     public SessionWindowedCogroupedKStream<K, A> windowedBy(SessionWindows windows) {
+        Objects.requireNonNull(windows, "sessionWindows can't be null");
         return new DslCogroupSessions<>(graph, this, windows);
     }
 

@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableView;
@@ -19,6 +22,7 @@ import io.splashdam.streams.kstream.SessionWindowedCogroupedKStream;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.WindowedSerdes;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +40,19 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
 
     @Override
     public KTable<Windowed<K>, A> aggregate(Initializer<A> initializer, Merger<? super K, A> sessionMerger) {
-        return aggregate(initializer, sessionMerger, null, Materialized.with(null, null));
+        return aggregate(initializer, sessionMerger, UNNAMED, Materialized.with(null, null));
     }
 
     @Override
     public KTable<Windowed<K>, A> aggregate(
-            Initializer<A> initializer, Merger<? super K, A> sessionMerger, @Nullable Named named) {
+            Initializer<A> initializer, Merger<? super K, A> sessionMerger, Named named) {
         return aggregate(initializer, sessionMerger, named, Materialized.with(null, null));
     }
 
     @Override
     public KTable<Windowed<K>, A> aggregate(
             Initializer<A> initializer, Merger<? super K, A> sessionMerger, Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, sessionMerger, null, materialized);
+        return aggregate(initializer, sessionMerger, UNNAMED, materialized);
     }
 
     @Override
@@ -56,8 +60,11 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
     public KTable<Windowed<K>, A> aggregate(
             Initializer<A> initializer,
             Merger<? super K, A> sessionMerger,
-            @Nullable Named named,
+            Named named,
             Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(sessionMerger, "sessionMerger can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         var merger = (Merger<Object, @Nullable Object>) (Merger<?, ?>) sessionMerger;
         String store = graph.storeName(materialized.named(), DslCogroup.AGGREGATE);
         Serde<K> keys = cogrouped.keySerde(materialized);
@@ -74,7 +81,7 @@ final class DslCogroupSessions<K, A> implements SessionWindowedCogroupedKStream<
                                 new StoreSpec(store, ValueLayout.PLAIN, true, StoreShape.session(retentionMs))),
                         new StoreSerdes(keys, values));
         String merge = cogrouped.merged(
-                named,
+                given(named),
                 store,
                 keys,
                 add -> SessionAggregate.of(

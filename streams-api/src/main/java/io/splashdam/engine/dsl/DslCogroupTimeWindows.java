@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableView;
@@ -16,8 +19,8 @@ import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.TimeWindowedCogroupedKStream;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.WindowedSerdes;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
-import org.jspecify.annotations.Nullable;
 
 /** Implements {@link TimeWindowedCogroupedKStream} by adding nodes to the graph. Owned by the thread that builds the topology. */
 final class DslCogroupTimeWindows<K, A> implements TimeWindowedCogroupedKStream<K, A> {
@@ -33,23 +36,25 @@ final class DslCogroupTimeWindows<K, A> implements TimeWindowedCogroupedKStream<
 
     @Override
     public KTable<Windowed<K>, A> aggregate(Initializer<A> initializer) {
-        return aggregate(initializer, null, Materialized.with(null, null));
+        return aggregate(initializer, UNNAMED, Materialized.with(null, null));
     }
 
     @Override
-    public KTable<Windowed<K>, A> aggregate(Initializer<A> initializer, @Nullable Named named) {
+    public KTable<Windowed<K>, A> aggregate(Initializer<A> initializer, Named named) {
         return aggregate(initializer, named, Materialized.with(null, null));
     }
 
     @Override
     public KTable<Windowed<K>, A> aggregate(Initializer<A> initializer, Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, null, materialized);
+        return aggregate(initializer, UNNAMED, materialized);
     }
 
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // the user's functions take null where their operator may have none
     public KTable<Windowed<K>, A> aggregate(
-            Initializer<A> initializer, @Nullable Named named, Materialized<K, A, ?> materialized) {
+            Initializer<A> initializer, Named named, Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         String store = graph.storeName(materialized.named(), DslCogroup.AGGREGATE);
         Serde<K> keys = cogrouped.keySerde(materialized);
         Serde<A> values = materialized.valueSerde();
@@ -67,7 +72,7 @@ final class DslCogroupTimeWindows<K, A> implements TimeWindowedCogroupedKStream<
                                         windows.shape(retentionMs, Emit.ON_WINDOW_UPDATE))),
                         new StoreSerdes(keys, values, windows.sizeMs()));
         String merge = cogrouped.merged(
-                named,
+                given(named),
                 store,
                 keys,
                 add -> windows.aggregate(kept, changes, new WindowAggregate.Folding(initializer::apply, add::apply)));

@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.PassThrough;
@@ -29,6 +32,7 @@ import io.splashdam.streams.kstream.TimeWindowedKStream;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windows;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -74,16 +78,23 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
 
     @Override
     public KTable<K, Long> count(Materialized<K, Long, ?> materialized) {
-        return count(null, materialized);
+        return count(UNNAMED, materialized);
     }
 
     @Override
-    public KTable<K, Long> count(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
+    public KTable<K, Long> count(Named operator, Materialized<K, Long, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         String store = graph.storeName(materialized.named(), AGGREGATE);
         AggregateStore kept = new AggregateStore(store, keySerde(materialized), Serdes.Long(), materialized.isCached());
         TableRequirements demand = new TableRequirements();
         return table(
-                operator, AGGREGATE, kept, materialized, counting(kept, materialized, demand), demand, Serdes.Long());
+                given(operator),
+                AGGREGATE,
+                kept,
+                materialized,
+                counting(kept, materialized, demand),
+                demand,
+                Serdes.Long());
     }
 
     /** Versions are not counted in place. */
@@ -101,11 +112,13 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
 
     @Override
     public KTable<K, V> reduce(Reducer<V> reducer, Materialized<K, V, ?> materialized) {
-        return reduce(reducer, null, materialized);
+        return reduce(reducer, UNNAMED, materialized);
     }
 
     @Override
-    public KTable<K, V> reduce(Reducer<V> reducer, @Nullable Named operator, Materialized<K, V, ?> materialized) {
+    public KTable<K, V> reduce(Reducer<V> reducer, Named operator, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(reducer, "reducer can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Reducer<Object> reduce = (Reducer<Object>) reducer;
         String store = graph.storeName(materialized.named(), REDUCE);
         Serde<V> values = materialized.valueSerde() != null ? materialized.valueSerde() : valueSerde;
@@ -113,7 +126,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
         TableRequirements demand = new TableRequirements();
         OperatorFactory fold = Aggregate.of(
                 kept, demand, null, (key, value, before) -> before == null ? value : reduce.apply(before, value));
-        return table(operator, REDUCE, kept, materialized, fold, demand, values);
+        return table(given(operator), REDUCE, kept, materialized, fold, demand, values);
     }
 
     @Override
@@ -126,7 +139,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,
             Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, aggregator, null, materialized);
+        return aggregate(initializer, aggregator, UNNAMED, materialized);
     }
 
     @Override
@@ -134,8 +147,11 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     public <A> KTable<K, A> aggregate(
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,
-            @Nullable Named operator,
+            Named operator,
             Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Initializer<Object> first = (Initializer<Object>) initializer;
         Aggregator<Object, Object, Object> add = (Aggregator<Object, Object, Object>) aggregator;
         String store = graph.storeName(materialized.named(), AGGREGATE);
@@ -144,7 +160,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
         TableRequirements demand = new TableRequirements();
         OperatorFactory fold =
                 Aggregate.of(kept, demand, first::apply, (key, value, before) -> add.apply(key, value, before));
-        return table(operator, AGGREGATE, kept, materialized, fold, demand, values);
+        return table(given(operator), AGGREGATE, kept, materialized, fold, demand, values);
     }
 
     @Override
@@ -166,16 +182,19 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
 
     @Override
     public <W extends Window> TimeWindowedKStream<K, V> windowedBy(Windows<W> windows) {
+        Objects.requireNonNull(windows, "windows can't be null");
         return new DslTimeWindows<>(this, new WindowCut.Fixed(windows), Emit.ON_WINDOW_UPDATE, null);
     }
 
     @Override
     public TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows) {
+        Objects.requireNonNull(windows, "windows can't be null");
         return new DslTimeWindows<>(this, new WindowCut.Sliding(windows), Emit.ON_WINDOW_UPDATE, null);
     }
 
     @Override
     public SessionWindowedKStream<K, V> windowedBy(SessionWindows windows) {
+        Objects.requireNonNull(windows, "windows can't be null");
         return new DslSessions<>(this, windows, Emit.ON_WINDOW_UPDATE, null);
     }
 

@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.table.TableAggregate;
 import io.splashdam.engine.operator.table.TableRequirements;
@@ -16,6 +19,7 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Reducer;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
@@ -39,22 +43,22 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
 
     @Override
     public KTable<K, Long> count() {
-        return count(null, Materialized.with(null, null));
+        return count(UNNAMED, Materialized.with(null, null));
     }
 
     @Override
-    public KTable<K, Long> count(@Nullable Named named) {
+    public KTable<K, Long> count(Named named) {
         return count(named, Materialized.with(null, null));
     }
 
     @Override
     public KTable<K, Long> count(Materialized<K, Long, ?> materialized) {
-        return count(null, materialized);
+        return count(UNNAMED, materialized);
     }
 
     @Override
-    public KTable<K, Long> count(@Nullable Named named, Materialized<K, Long, ?> materialized) {
-        return table(AGGREGATE, named, materialized, Serdes.Long(), new TableAggregate.Steps() {
+    public KTable<K, Long> count(Named named, Materialized<K, Long, ?> materialized) {
+        return table(AGGREGATE, given(named), materialized, Serdes.Long(), new TableAggregate.Steps() {
             @Override
             public Object add(Object key, Object value, @Nullable Object count) {
                 return count == null ? 1L : (Long) count + 1;
@@ -69,20 +73,22 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
 
     @Override
     public KTable<K, V> reduce(Reducer<V> adder, Reducer<V> subtractor) {
-        return reduce(adder, subtractor, null, Materialized.with(null, null));
+        return reduce(adder, subtractor, UNNAMED, Materialized.with(null, null));
     }
 
     @Override
     public KTable<K, V> reduce(Reducer<V> adder, Reducer<V> subtractor, Materialized<K, V, ?> materialized) {
-        return reduce(adder, subtractor, null, materialized);
+        return reduce(adder, subtractor, UNNAMED, materialized);
     }
 
     @Override
     public KTable<K, V> reduce(
-            Reducer<V> adder, Reducer<V> subtractor, @Nullable Named named, Materialized<K, V, ?> materialized) {
+            Reducer<V> adder, Reducer<V> subtractor, Named named, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(adder, "adder can't be null");
+        Objects.requireNonNull(subtractor, "subtractor can't be null");
         Reducer<Object> add = (Reducer<Object>) adder;
         Reducer<Object> subtract = (Reducer<Object>) subtractor;
-        return table(REDUCE, named, materialized, grouped.valueSerde(), new TableAggregate.Steps() {
+        return table(REDUCE, given(named), materialized, grouped.valueSerde(), new TableAggregate.Steps() {
             @Override
             public @Nullable Object add(Object key, Object value, @Nullable Object sum) {
                 return sum == null ? value : add.apply(sum, value);
@@ -100,7 +106,7 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> adder,
             Aggregator<? super K, ? super V, A> subtractor) {
-        return aggregate(initializer, adder, subtractor, null, Materialized.with(null, null));
+        return aggregate(initializer, adder, subtractor, UNNAMED, Materialized.with(null, null));
     }
 
     @Override
@@ -108,7 +114,7 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> adder,
             Aggregator<? super K, ? super V, A> subtractor,
-            @Nullable Named named) {
+            Named named) {
         return aggregate(initializer, adder, subtractor, named, Materialized.with(null, null));
     }
 
@@ -118,7 +124,7 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
             Aggregator<? super K, ? super V, A> adder,
             Aggregator<? super K, ? super V, A> subtractor,
             Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, adder, subtractor, null, materialized);
+        return aggregate(initializer, adder, subtractor, UNNAMED, materialized);
     }
 
     @Override
@@ -126,12 +132,15 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> adder,
             Aggregator<? super K, ? super V, A> subtractor,
-            @Nullable Named named,
+            Named named,
             Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(adder, "adder can't be null");
+        Objects.requireNonNull(subtractor, "subtractor can't be null");
         Initializer<Object> first = (Initializer<Object>) initializer;
         Aggregator<Object, Object, Object> add = (Aggregator<Object, Object, Object>) adder;
         Aggregator<Object, Object, Object> subtract = (Aggregator<Object, Object, Object>) subtractor;
-        return table(AGGREGATE, named, materialized, null, new TableAggregate.Steps() {
+        return table(AGGREGATE, given(named), materialized, null, new TableAggregate.Steps() {
             @Override
             public @Nullable Object add(Object key, Object value, @Nullable Object aggregate) {
                 return add.apply(key, value, aggregate == null ? first.apply() : aggregate);
@@ -150,6 +159,7 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
             Materialized<K, A, ?> materialized,
             @Nullable Serde<A> inherited,
             TableAggregate.Steps steps) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : grouped.keySerde();
         Serde<A> values = materialized.valueSerde() != null ? materialized.valueSerde() : inherited;
         MaterializedStores.withoutTtl(

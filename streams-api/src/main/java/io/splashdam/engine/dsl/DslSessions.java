@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableView;
@@ -23,6 +26,7 @@ import io.splashdam.streams.kstream.SessionWindowedKStream;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.WindowedSerdes;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -69,20 +73,21 @@ final class DslSessions<K, V> implements SessionWindowedKStream<K, V> {
 
     @Override
     public KTable<Windowed<K>, Long> count(Named operator) {
-        return counted(operator, Materialized.with(null, null));
+        return counted(given(operator), Materialized.with(null, null));
     }
 
     @Override
     public KTable<Windowed<K>, Long> count(Materialized<K, Long, ?> materialized) {
-        return count(null, materialized);
+        return count(UNNAMED, materialized);
     }
 
     @Override
-    public KTable<Windowed<K>, Long> count(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
+    public KTable<Windowed<K>, Long> count(Named operator, Materialized<K, Long, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         if (materialized.named() == null) {
             grouped.graph().newName(AGGREGATE); // a number is used up: Kafka Streams does so
         }
-        return counted(operator, materialized);
+        return counted(given(operator), materialized);
     }
 
     private KTable<Windowed<K>, Long> counted(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
@@ -105,20 +110,21 @@ final class DslSessions<K, V> implements SessionWindowedKStream<K, V> {
 
     @Override
     public KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Materialized<K, V, ?> materialized) {
-        return reduce(reducer, null, materialized);
+        return reduce(reducer, UNNAMED, materialized);
     }
 
     @Override
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
-    public KTable<Windowed<K>, V> reduce(
-            Reducer<V> reducer, @Nullable Named operator, Materialized<K, V, ?> materialized) {
+    public KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Named operator, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(reducer, "reducer can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Reducer<@Nullable Object> reduce = (Reducer<@Nullable Object>) reducer;
         SessionAggregate.Folds folds = new SessionAggregate.Folds(
                 () -> null,
                 (key, value, before) -> before == null ? value : reduce.apply(before, value),
                 (key, one, other) -> one == null ? other : reduce.apply(one, other));
         Serde<V> values = materialized.valueSerde() != null ? materialized.valueSerde() : grouped.valueSerde();
-        return table(operator, REDUCE, materialized, folds, values);
+        return table(given(operator), REDUCE, materialized, folds, values);
     }
 
     @Override
@@ -144,7 +150,7 @@ final class DslSessions<K, V> implements SessionWindowedKStream<K, V> {
             Aggregator<? super K, ? super V, A> aggregator,
             Merger<? super K, A> sessionMerger,
             Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, aggregator, sessionMerger, null, materialized);
+        return aggregate(initializer, aggregator, sessionMerger, UNNAMED, materialized);
     }
 
     @Override
@@ -153,12 +159,16 @@ final class DslSessions<K, V> implements SessionWindowedKStream<K, V> {
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,
             Merger<? super K, A> sessionMerger,
-            @Nullable Named operator,
+            Named operator,
             Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(sessionMerger, "sessionMerger can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         var add = (Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) aggregator;
         var merge = (Merger<Object, @Nullable Object>) (Merger<?, ?>) sessionMerger;
         SessionAggregate.Folds folds = new SessionAggregate.Folds(initializer::apply, add::apply, merge::apply);
-        return table(operator, AGGREGATE, materialized, folds, materialized.valueSerde());
+        return table(given(operator), AGGREGATE, materialized, folds, materialized.valueSerde());
     }
 
     private <A> KTable<Windowed<K>, A> table(

@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.async.AsyncOperator;
 import io.splashdam.engine.operator.Filter;
 import io.splashdam.engine.operator.FlatMap;
@@ -61,7 +64,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public KStream<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
-        return filter(predicate, named, true);
+        return filter(predicate, given(named), true);
     }
 
     @Override
@@ -71,10 +74,11 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named) {
-        return filter(predicate, named, false);
+        return filter(predicate, given(named), false);
     }
 
     private KStream<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named, boolean kept) {
+        Objects.requireNonNull(predicate, "predicate cannot be null");
         Predicate<@Nullable Object, @Nullable Object> test =
                 (Predicate<@Nullable Object, @Nullable Object>) (Predicate<?, ?>) predicate;
         String name = add(named, "KSTREAM-FILTER-", Filter.of(test::test, kept));
@@ -83,13 +87,13 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector) {
-        return selectKey(selector, null);
+        return selectKey(selector, UNNAMED);
     }
 
     @Override
-    public <R> KStream<R, V> selectKey(
-            KeyValueMapper<? super K, ? super V, ? extends R> selector, @Nullable Named named) {
-        return this.<R>selectKey(selector, named, null);
+    public <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named) {
+        Objects.requireNonNull(selector, "mapper cannot be null");
+        return this.<R>selectKey(selector, given(named), null);
     }
 
     private <R> DslStream<R, V> selectKey(
@@ -105,59 +109,61 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     @Override
     public <L, R> KStream<L, R> map(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper) {
-        return map(mapper, null);
+        return map(mapper, UNNAMED);
     }
 
     @Override
     public <L, R> KStream<L, R> map(
-            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper,
-            @Nullable Named named) {
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper, Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) mapper;
-        String name = add(named, "KSTREAM-MAP-", FlatMap.of((key, value) -> List.of(entry(map.apply(key, value)))));
+        String name =
+                add(given(named), "KSTREAM-MAP-", FlatMap.of((key, value) -> List.of(entry(map.apply(key, value)))));
         return new DslStream<>(graph, name, null, null, true);
     }
 
     @Override
     public <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
-        return mapValues(mapper, null);
+        return mapValues(mapper, UNNAMED);
     }
 
     @Override
-    public <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, @Nullable Named named) {
+    public <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapper<@Nullable Object, @Nullable Object>) (ValueMapper<?, ?>) mapper;
-        String name = add(named, "KSTREAM-MAPVALUES-", MapValues.of((key, value) -> map.apply(value), false));
+        String name = add(given(named), "KSTREAM-MAPVALUES-", MapValues.of((key, value) -> map.apply(value), false));
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
     @Override
     public <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
-        return mapValues(mapper, null);
+        return mapValues(mapper, UNNAMED);
     }
 
     @Override
-    public <R> KStream<K, R> mapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, @Nullable Named named) {
+    public <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapperWithKey<@Nullable Object, @Nullable Object, @Nullable Object>)
                 (ValueMapperWithKey<?, ?, ?>) mapper;
-        String name = add(named, "KSTREAM-MAPVALUES-", MapValues.of(map::apply, true));
+        String name = add(given(named), "KSTREAM-MAPVALUES-", MapValues.of(map::apply, true));
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
     @Override
     public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper) {
-        return mapAsync(mapper, Async.perKey(), null);
+        return mapAsync(mapper, Async.perKey(), UNNAMED);
     }
 
     @Override
     public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how) {
-        return mapAsync(mapper, how, null);
+        return mapAsync(mapper, how, UNNAMED);
     }
 
     @Override
-    public <R> KStream<K, R> mapAsync(
-            AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, @Nullable Named named) {
+    public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var ask = (AsyncMapper<@Nullable Object, @Nullable Object, Object>) (AsyncMapper<?, ?, ?>) mapper;
-        String name = add(named, "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, keySerde));
+        String name = add(given(named), "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, keySerde));
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
@@ -165,17 +171,18 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     public <L, R> KStream<L, R> flatMap(
             KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends L, ? extends R>>>
                     mapper) {
-        return flatMap(mapper, null);
+        return flatMap(mapper, UNNAMED);
     }
 
     @Override
     public <L, R> KStream<L, R> flatMap(
             KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends L, ? extends R>>>
                     mapper,
-            @Nullable Named named) {
+            Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, Iterable<KeyValue<?, ?>>>)
                 (KeyValueMapper<?, ?, ?>) mapper;
-        String name = add(named, "KSTREAM-FLATMAP-", FlatMap.of((key, value) -> entries(map.apply(key, value))));
+        String name = add(given(named), "KSTREAM-FLATMAP-", FlatMap.of((key, value) -> entries(map.apply(key, value))));
         return new DslStream<>(graph, name, null, null, true);
     }
 
@@ -191,64 +198,69 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public <R> KStream<K, R> flatMapValues(ValueMapper<? super V, ? extends Iterable<? extends R>> mapper) {
-        return flatMapValues(mapper, null);
+        return flatMapValues(mapper, UNNAMED);
     }
 
     @Override
     public <R> KStream<K, R> flatMapValues(
-            ValueMapper<? super V, ? extends Iterable<? extends R>> mapper, @Nullable Named named) {
+            ValueMapper<? super V, ? extends Iterable<? extends R>> mapper, Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapper<@Nullable Object, Iterable<? extends @Nullable Object>>) (ValueMapper<?, ?>) mapper;
-        String name = add(named, "KSTREAM-FLATMAPVALUES-", FlatMapValues.of((key, value) -> map.apply(value), false));
+        String name =
+                add(given(named), "KSTREAM-FLATMAPVALUES-", FlatMapValues.of((key, value) -> map.apply(value), false));
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
     @Override
     public <R> KStream<K, R> flatMapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper) {
-        return flatMapValues(mapper, null);
+        return flatMapValues(mapper, UNNAMED);
     }
 
     @Override
     public <R> KStream<K, R> flatMapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper, @Nullable Named named) {
+            ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper, Named named) {
+        Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapperWithKey<@Nullable Object, @Nullable Object, Iterable<? extends @Nullable Object>>)
                 (ValueMapperWithKey<?, ?, ?>) mapper;
-        String name = add(named, "KSTREAM-FLATMAPVALUES-", FlatMapValues.of(map::apply, true));
+        String name = add(given(named), "KSTREAM-FLATMAPVALUES-", FlatMapValues.of(map::apply, true));
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
     @Override
     public KStream<K, V> peek(ForeachAction<? super K, ? super V> action) {
-        return peek(action, null);
+        return peek(action, UNNAMED);
     }
 
     @Override
-    public KStream<K, V> peek(ForeachAction<? super K, ? super V> action, @Nullable Named named) {
+    public KStream<K, V> peek(ForeachAction<? super K, ? super V> action, Named named) {
+        Objects.requireNonNull(action, "action cannot be null");
         var act = (ForeachAction<@Nullable Object, @Nullable Object>) (ForeachAction<?, ?>) action;
-        String name = add(named, "KSTREAM-PEEK-", Peek.of(act::apply));
+        String name = add(given(named), "KSTREAM-PEEK-", Peek.of(act::apply));
         return new DslStream<>(graph, name, keySerde, valueSerde, hasNewKeys);
     }
 
     @Override
     public void foreach(ForeachAction<? super K, ? super V> action) {
-        foreach(action, null);
+        foreach(action, UNNAMED);
     }
 
     @Override
-    public void foreach(ForeachAction<? super K, ? super V> action, @Nullable Named named) {
+    public void foreach(ForeachAction<? super K, ? super V> action, Named named) {
+        Objects.requireNonNull(action, "action cannot be null");
         var act = (ForeachAction<@Nullable Object, @Nullable Object>) (ForeachAction<?, ?>) action;
-        add(named, "KSTREAM-FOREACH-", Peek.of(act::apply));
+        add(given(named), "KSTREAM-FOREACH-", Peek.of(act::apply));
     }
 
     @Override
     public KStream<K, V> merge(KStream<K, V> other) {
-        return merge(other, null);
+        return merge(other, UNNAMED);
     }
 
     @Override
-    public KStream<K, V> merge(KStream<K, V> other, @Nullable Named named) {
+    public KStream<K, V> merge(KStream<K, V> other, Named named) {
         DslStream<K, V> that = of(other);
-        String name = graph.name(named, "KSTREAM-MERGE-");
+        String name = graph.name(given(named), "KSTREAM-MERGE-");
         List<String> parents = node.equals(that.node) ? List.of(node) : List.of(node, that.node);
         graph.add(new ProcessorNode(name, parents, PassThrough.factory(), List.of()));
         return new DslStream<>(
@@ -266,7 +278,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public BranchedKStream<K, V> split(Named named) {
-        return new DslBranches<>(graph, this, node, named);
+        return new DslBranches<>(graph, this, node, given(named));
     }
 
     /** The same stream, from another node on. */
@@ -276,6 +288,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public void print(Printed<K, V> printed) {
+        Objects.requireNonNull(printed, "printed cannot be null");
         var act = (ForeachAction<@Nullable Object, @Nullable Object>) (ForeachAction<?, ?>) printed.action(node);
         add(printed.named(), "KSTREAM-PRINTER-", Peek.of(act::apply));
     }
@@ -287,6 +300,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public KStream<K, V> repartition(Repartitioned<K, V> repartitioned) {
+        Objects.requireNonNull(repartitioned, "repartitioned cannot be null");
         Serde<K> keys = repartitioned.keySerde() != null ? repartitioned.keySerde() : keySerde;
         Serde<V> values = repartitioned.valueSerde() != null ? repartitioned.valueSerde() : valueSerde;
         Named named = repartitioned.named();
@@ -309,15 +323,17 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     @Override
     public <L, R> KStream<L, R> process(
             ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier, String... stateStoreNames) {
-        return process(supplier, null, stateStoreNames);
+        return process(supplier, UNNAMED, stateStoreNames);
     }
 
     @Override
     public <L, R> KStream<L, R> process(
             ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier,
-            @Nullable Named named,
+            Named named,
             String... stateStoreNames) {
-        String name = named != null ? named.name() : graph.newName("KSTREAM-PROCESSOR-");
+        Arguments.checkSupplier(supplier, "processorSupplier");
+        Named given = given(named);
+        String name = given != null ? given.name() : graph.newName("KSTREAM-PROCESSOR-");
         graph.addProcessor(
                 name, node, ProcessorOperator.of(supplier), BuiltInStoreBuilder.storesOf(supplier), stateStoreNames);
         return new DslStream<>(graph, name, null, null, true);
@@ -326,15 +342,17 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     @Override
     public <R> KStream<K, R> processValues(
             FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier, String... stateStoreNames) {
-        return processValues(supplier, null, stateStoreNames);
+        return processValues(supplier, UNNAMED, stateStoreNames);
     }
 
     @Override
     public <R> KStream<K, R> processValues(
             FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier,
-            @Nullable Named named,
+            Named named,
             String... stateStoreNames) {
-        String name = named != null ? named.name() : graph.newName("KSTREAM-PROCESSVALUES-");
+        Arguments.checkSupplier(supplier, "processorSupplier");
+        Named given = given(named);
+        String name = given != null ? given.name() : graph.newName("KSTREAM-PROCESSVALUES-");
         graph.addProcessor(
                 name, node, ProcessorOperator.of(supplier), BuiltInStoreBuilder.storesOf(supplier), stateStoreNames);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
@@ -342,24 +360,25 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public KTable<K, V> toTable() {
-        return toTable(null, Materialized.with(null, null));
+        return toTable(UNNAMED, Materialized.with(null, null));
     }
 
     @Override
-    public KTable<K, V> toTable(@Nullable Named named) {
+    public KTable<K, V> toTable(Named named) {
         return toTable(named, Materialized.with(null, null));
     }
 
     @Override
     public KTable<K, V> toTable(Materialized<K, V, ?> materialized) {
-        return toTable(null, materialized);
+        return toTable(UNNAMED, materialized);
     }
 
     @Override
-    public KTable<K, V> toTable(@Nullable Named named, Materialized<K, V, ?> materialized) {
+    public KTable<K, V> toTable(Named named, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized cannot be null");
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : keySerde;
         Serde<V> values = materialized.valueSerde() != null ? materialized.valueSerde() : valueSerde;
-        String name = graph.name(named, "KSTREAM-TOTABLE-");
+        String name = graph.name(given(named), "KSTREAM-TOTABLE-");
         String store = graph.storeName(materialized.named(), "KSTREAM-TOTABLE-");
         String parent = hasNewKeys ? graph.repartition(name, false, node, keys, values) : node;
         return graph.sourceTable(
@@ -374,6 +393,8 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     @Override
     public <R> KGroupedStream<R, V> groupBy(
             KeyValueMapper<? super K, ? super V, ? extends R> selector, Grouped<R, V> grouped) {
+        Objects.requireNonNull(selector, "keySelector cannot be null");
+        Objects.requireNonNull(grouped, "grouped cannot be null");
         return selectKey(selector, grouped.named(), grouped.keySerde()).groupByKey(grouped);
     }
 
@@ -384,6 +405,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public KGroupedStream<K, V> groupByKey(Grouped<K, V> grouped) {
+        Objects.requireNonNull(grouped, "grouped cannot be null");
         return new DslGroupedStream<>(
                 graph,
                 node,
@@ -409,6 +431,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public void to(String topic, Produced<K, V> produced) {
+        Objects.requireNonNull(topic, "topic cannot be null");
         to(topic, null, produced);
     }
 
@@ -419,10 +442,12 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public void to(TopicNameExtractor<K, V> extractor, Produced<K, V> produced) {
+        Objects.requireNonNull(extractor, "topicExtractor cannot be null");
         to("", UserChoices.topics(extractor), produced);
     }
 
     private void to(String topic, @Nullable SinkTopicExtractor topics, Produced<K, V> produced) {
+        Objects.requireNonNull(produced, "produced cannot be null");
         Serde<K> keys = produced.keySerde() != null ? produced.keySerde() : keySerde;
         graph.add(new SinkNode(
                 graph.name(produced.named(), "KSTREAM-SINK-"),

@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.table.Suppress;
 import io.splashdam.engine.operator.table.TableMap;
@@ -54,12 +57,12 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
 
     @Override
     public KStream<K, V> toStream() {
-        return toStream((Named) null);
+        return toStream(UNNAMED);
     }
 
     @Override
-    public KStream<K, V> toStream(@Nullable Named named) {
-        String name = graph.name(named, "KTABLE-TOSTREAM-");
+    public KStream<K, V> toStream(Named named) {
+        String name = graph.name(given(named), "KTABLE-TOSTREAM-");
         graph.addProcessor(name, node, PassThrough.factory());
         return new DslStream<>(graph, name, keySerde, valueSerde, false);
     }
@@ -70,8 +73,7 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     }
 
     @Override
-    public <R> KStream<R, V> toStream(
-            KeyValueMapper<? super K, ? super V, ? extends R> selector, @Nullable Named named) {
+    public <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named) {
         return toStream(named).selectKey(selector);
     }
 
@@ -81,19 +83,20 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     }
 
     @Override
-    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
-        return filter(predicate, named, null, true);
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
+        return filter(predicate, given(named), null, true);
     }
 
     @Override
     public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
-        return filter(predicate, null, materialized, true);
+        return filter(predicate, UNNAMED, materialized);
     }
 
     @Override
     public KTable<K, V> filter(
-            Predicate<? super K, ? super V> predicate, @Nullable Named named, Materialized<K, V, ?> materialized) {
-        return filter(predicate, named, materialized, true);
+            Predicate<? super K, ? super V> predicate, Named named, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return filter(predicate, given(named), materialized, true);
     }
 
     @Override
@@ -102,19 +105,20 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     }
 
     @Override
-    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
-        return filter(predicate, named, null, false);
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named) {
+        return filter(predicate, given(named), null, false);
     }
 
     @Override
     public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
-        return filter(predicate, null, materialized, false);
+        return filterNot(predicate, UNNAMED, materialized);
     }
 
     @Override
     public KTable<K, V> filterNot(
-            Predicate<? super K, ? super V> predicate, @Nullable Named named, Materialized<K, V, ?> materialized) {
-        return filter(predicate, named, materialized, false);
+            Predicate<? super K, ? super V> predicate, Named named, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return filter(predicate, given(named), materialized, false);
     }
 
     private KTable<K, V> filter(
@@ -122,6 +126,7 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
             @Nullable Named named,
             @Nullable Materialized<K, V, ?> materialized,
             boolean kept) {
+        Objects.requireNonNull(predicate, "predicate can't be null");
         Predicate<@Nullable Object, Object> test = (Predicate<@Nullable Object, Object>) (Predicate<?, ?>) predicate;
         return made(
                 "KTABLE-FILTER-",
@@ -134,50 +139,60 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
 
     @Override
     public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
-        return mapValues(mapper, null, null);
+        return mapped(withKey(mapper), null, null);
     }
 
     @Override
-    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, @Nullable Named named) {
-        return mapValues(mapper, named, null);
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named) {
+        return mapped(withKey(mapper), given(named), null);
     }
 
     @Override
     public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
-        return mapValues(mapper, null, materialized);
+        return mapValues(mapper, UNNAMED, materialized);
     }
 
     @Override
     public <R> KTable<K, R> mapValues(
-            ValueMapper<? super V, ? extends R> mapper,
-            @Nullable Named named,
-            @Nullable Materialized<K, R, ?> materialized) {
-        ValueMapper<Object, @Nullable Object> map = (ValueMapper<Object, @Nullable Object>) (ValueMapper<?, ?>) mapper;
-        return made("KTABLE-MAPVALUES-", (key, value) -> map.apply(value), false, named, materialized, null);
+            ValueMapper<? super V, ? extends R> mapper, Named named, Materialized<K, R, ?> materialized) {
+        return mapValues(withKey(mapper), named, materialized);
     }
 
     @Override
     public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
-        return mapValues(mapper, null, null);
+        return mapped(mapper, null, null);
     }
 
     @Override
-    public <R> KTable<K, R> mapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, @Nullable Named named) {
-        return mapValues(mapper, named, null);
+    public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Named named) {
+        return mapped(mapper, given(named), null);
     }
 
     @Override
     public <R> KTable<K, R> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
-        return mapValues(mapper, null, materialized);
+        return mapValues(mapper, UNNAMED, materialized);
     }
 
     @Override
     public <R> KTable<K, R> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends R> mapper,
+            Named named,
+            Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return mapped(mapper, given(named), materialized);
+    }
+
+    private static <K, V, R> ValueMapperWithKey<K, V, R> withKey(ValueMapper<? super V, ? extends R> mapper) {
+        Objects.requireNonNull(mapper, "mapper can't be null");
+        return (key, value) -> mapper.apply(value);
+    }
+
+    private <R> KTable<K, R> mapped(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper,
             @Nullable Named named,
             @Nullable Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(mapper, "mapper can't be null");
         var map = (ValueMapperWithKey<@Nullable Object, Object, @Nullable Object>) (ValueMapperWithKey<?, ?, ?>) mapper;
         return made("KTABLE-MAPVALUES-", map::apply, false, named, materialized, null);
     }
@@ -232,9 +247,9 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     @Override
     public <R> KTable<K, R> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
-            @Nullable Named named,
+            Named named,
             String... stateStoreNames) {
-        return transformed(transformerSupplier, null, named, stateStoreNames);
+        return transformed(transformerSupplier, null, given(named), stateStoreNames);
     }
 
     @Override
@@ -242,16 +257,17 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
             Materialized<K, R, ?> materialized,
             String... stateStoreNames) {
-        return transformed(transformerSupplier, materialized, null, stateStoreNames);
+        return transformValues(transformerSupplier, materialized, UNNAMED, stateStoreNames);
     }
 
     @Override
     public <R> KTable<K, R> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
             Materialized<K, R, ?> materialized,
-            @Nullable Named named,
+            Named named,
             String... stateStoreNames) {
-        return transformed(transformerSupplier, materialized, named, stateStoreNames);
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return transformed(transformerSupplier, materialized, given(named), stateStoreNames);
     }
 
     private <R> KTable<K, R> transformed(
@@ -303,6 +319,8 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     public <L, R> KGroupedTable<L, R> groupBy(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector,
             Grouped<L, R> grouped) {
+        Objects.requireNonNull(selector, "selector can't be null");
+        Objects.requireNonNull(grouped, "grouped can't be null");
         var select = (KeyValueMapper<Object, Object, @Nullable KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) selector;
         String name = graph.name(grouped.named(), "KTABLE-SELECT-");
         origin.sendOldValues(true);
@@ -317,7 +335,10 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
 
     @Override
     public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
-        Suppression<?> how = (Suppression<?>) suppressed;
+        if (!(suppressed instanceof Suppression<?> how)) {
+            throw new IllegalArgumentException(
+                    "Expected the result of Suppressed.untilWindowCloses or untilTimeLimit, but found " + suppressed);
+        }
         Duration limit = how.limit();
         Named named = how.named();
         String name = named != null ? named.name() : graph.newName("KTABLE-SUPPRESS-");

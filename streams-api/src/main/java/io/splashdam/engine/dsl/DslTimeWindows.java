@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableRequirements;
@@ -21,6 +24,7 @@ import io.splashdam.streams.kstream.Reducer;
 import io.splashdam.streams.kstream.TimeWindowedKStream;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.WindowedSerdes;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -67,20 +71,21 @@ final class DslTimeWindows<K, V> implements TimeWindowedKStream<K, V> {
 
     @Override
     public KTable<Windowed<K>, Long> count(Named operator) {
-        return counted(operator, Materialized.with(null, null));
+        return counted(given(operator), Materialized.with(null, null));
     }
 
     @Override
     public KTable<Windowed<K>, Long> count(Materialized<K, Long, ?> materialized) {
-        return count(null, materialized);
+        return count(UNNAMED, materialized);
     }
 
     @Override
-    public KTable<Windowed<K>, Long> count(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
+    public KTable<Windowed<K>, Long> count(Named operator, Materialized<K, Long, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         if (materialized.named() == null) {
             grouped.graph().newName(AGGREGATE); // a number is used up: Kafka Streams does so
         }
-        return counted(operator, materialized);
+        return counted(given(operator), materialized);
     }
 
     private KTable<Windowed<K>, Long> counted(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
@@ -103,13 +108,14 @@ final class DslTimeWindows<K, V> implements TimeWindowedKStream<K, V> {
 
     @Override
     public KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Materialized<K, V, ?> materialized) {
-        return reduce(reducer, null, materialized);
+        return reduce(reducer, UNNAMED, materialized);
     }
 
     @Override
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
-    public KTable<Windowed<K>, V> reduce(
-            Reducer<V> reducer, @Nullable Named operator, Materialized<K, V, ?> materialized) {
+    public KTable<Windowed<K>, V> reduce(Reducer<V> reducer, Named operator, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(reducer, "reducer can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         Reducer<@Nullable Object> reduce = (Reducer<@Nullable Object>) reducer;
         String store = grouped.graph().storeName(materialized.named(), REDUCE);
         Serde<V> values = materialized.valueSerde() != null ? materialized.valueSerde() : grouped.valueSerde();
@@ -121,7 +127,7 @@ final class DslTimeWindows<K, V> implements TimeWindowedKStream<K, V> {
                 changes,
                 new WindowAggregate.Folding(
                         () -> null, (key, value, before) -> before == null ? value : reduce.apply(before, value)));
-        return table(operator, REDUCE, kept, materialized, fold, values, changes);
+        return table(given(operator), REDUCE, kept, materialized, fold, values, changes);
     }
 
     @Override
@@ -141,7 +147,7 @@ final class DslTimeWindows<K, V> implements TimeWindowedKStream<K, V> {
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,
             Materialized<K, A, ?> materialized) {
-        return aggregate(initializer, aggregator, null, materialized);
+        return aggregate(initializer, aggregator, UNNAMED, materialized);
     }
 
     @Override
@@ -149,8 +155,11 @@ final class DslTimeWindows<K, V> implements TimeWindowedKStream<K, V> {
     public <A> KTable<Windowed<K>, A> aggregate(
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,
-            @Nullable Named operator,
+            Named operator,
             Materialized<K, A, ?> materialized) {
+        Objects.requireNonNull(initializer, "initializer can't be null");
+        Objects.requireNonNull(aggregator, "aggregator can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         var add = (Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) aggregator;
         String store = grouped.graph().storeName(materialized.named(), AGGREGATE);
         Serde<A> values = materialized.valueSerde();
@@ -159,7 +168,7 @@ final class DslTimeWindows<K, V> implements TimeWindowedKStream<K, V> {
         WindowedChanges changes = changes();
         OperatorFactory fold =
                 windows.aggregate(kept, changes, new WindowAggregate.Folding(initializer::apply, add::apply));
-        return table(operator, AGGREGATE, kept, materialized, fold, values, changes);
+        return table(given(operator), AGGREGATE, kept, materialized, fold, values, changes);
     }
 
     private WindowedChanges changes() {

@@ -44,7 +44,7 @@ public final class Graph {
 
     private static final Pattern GENERATED = Pattern.compile("K(STREAM|TABLE).*-[0-9]{10}-repartition");
 
-    private final TopologyBuilder builder = new TopologyBuilder();
+    private final TopologyBuilder builder;
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
     private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
     private final Map<String, String> sourceOfRepartition = new HashMap<>();
@@ -54,6 +54,10 @@ public final class Graph {
     private final Set<String> beforeLeftJoins = ConcurrentHashMap.newKeySet();
 
     private int index;
+
+    public Graph(TopologyBuilder builder) {
+        this.builder = builder;
+    }
 
     public TopologyBuilder builder() {
         return builder;
@@ -117,7 +121,7 @@ public final class Graph {
                     + " and " + Objects.toString(source.watermarks(), "default") + "; name the same for both");
         }
         if (!Objects.equals(present.reset(), source.reset())) {
-            throw new TopologyException("the topics " + source.topicsOrPattern()
+            builder.reject("the topics " + source.topicsOrPattern()
                     + " are read twice, with the offset reset policies " + Objects.toString(present.reset(), "default")
                     + " and " + Objects.toString(source.reset(), "default") + "; name the same for both");
         }

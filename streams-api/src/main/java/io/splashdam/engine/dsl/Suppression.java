@@ -31,8 +31,8 @@ public record Suppression<K>(
     }
 
     @Override
-    public Suppressed<K> withName(String name) {
-        return new Suppression<>(limit, buffer, isStrict, Named.as(name));
+    public Suppressed<K> withName(@Nullable String name) {
+        return new Suppression<>(limit, buffer, isStrict, name == null ? null : Named.as(name));
     }
 
     private abstract static class Buffer<B extends BufferConfig<B>> implements BufferConfig<B> {

@@ -11,6 +11,7 @@ import io.splashdam.engine.topology.SinkPartitioner;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -77,6 +78,7 @@ public final class UserChoices {
     }
 
     public static RowTopicExtractor topics(TopicNameExtractor<?, ?> extractor) {
+        Objects.requireNonNull(extractor, "topicExtractor cannot be null");
         var choose = (TopicNameExtractor<Object, Object>) extractor;
         return new RowTopicExtractor() {
             @Override

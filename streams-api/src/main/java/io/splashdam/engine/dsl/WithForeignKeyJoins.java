@@ -4,6 +4,7 @@ import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
@@ -196,6 +197,11 @@ abstract class WithForeignKeyJoins<K, V> extends WithSameKeyJoins<K, V> {
             TableJoined<K, KO> how,
             Materialized<K, R, ?> materialized,
             boolean isLeft) {
+        Objects.requireNonNull(other, "foreignKeyTable can't be null");
+        Objects.requireNonNull(foreignKey, "foreignKeyExtractor can't be null");
+        Objects.requireNonNull(joiner, "joiner can't be null");
+        Objects.requireNonNull(how, "tableJoined can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
         var extract = (BiFunction<@Nullable Object, Object, @Nullable Object>) (BiFunction<?, ?, ?>) foreignKey;
         var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
         return new ForeignKeyJoins<K, V, KO, VO, R>(

@@ -1,5 +1,8 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.join.StreamTableJoin;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.topology.ProcessorNode;
@@ -11,6 +14,7 @@ import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
 import io.splashdam.streams.kstream.ValueJoinerWithStreamAndMappedKey;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +30,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoiner<? super V, ? super O, ? extends R> joiner) {
-        return join(table, keys, joiner, null);
+        return join(table, keys, joiner, UNNAMED);
     }
 
     @Override
@@ -34,8 +38,8 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named) {
-        return join(table, keys, (key, left, right) -> joiner.apply(left, right), named);
+            Named named) {
+        return join(table, keys, withKey(joiner), named);
     }
 
     @Override
@@ -43,7 +47,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
-        return join(table, keys, joiner, null);
+        return join(table, keys, joiner, UNNAMED);
     }
 
     @Override
@@ -51,8 +55,10 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named) {
-        return joined(table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), named, false, false);
+            Named named) {
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        return joined(
+                table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), given(named), false, false);
     }
 
     @Override
@@ -68,8 +74,8 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named) {
-        return joined(table, keys, joiner, named, false, true);
+            Named named) {
+        return joined(table, keys, joiner, given(named), false, true);
     }
 
     @Override
@@ -77,7 +83,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoiner<? super V, ? super O, ? extends R> joiner) {
-        return leftJoin(table, keys, joiner, null);
+        return leftJoin(table, keys, joiner, UNNAMED);
     }
 
     @Override
@@ -85,8 +91,8 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named) {
-        return leftJoin(table, keys, (key, left, right) -> joiner.apply(left, right), named);
+            Named named) {
+        return leftJoin(table, keys, withKey(joiner), named);
     }
 
     @Override
@@ -94,7 +100,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
-        return leftJoin(table, keys, joiner, null);
+        return leftJoin(table, keys, joiner, UNNAMED);
     }
 
     @Override
@@ -102,8 +108,10 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named) {
-        return joined(table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), named, true, false);
+            Named named) {
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        return joined(
+                table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), given(named), true, false);
     }
 
     @Override
@@ -119,8 +127,8 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named) {
-        return joined(table, keys, joiner, named, true, true);
+            Named named) {
+        return joined(table, keys, joiner, given(named), true, true);
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the user's functions take null where their operator may have none
@@ -131,6 +139,9 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             @Nullable Named named,
             boolean isLeft,
             boolean needsMappedKey) {
+        Objects.requireNonNull(table, "globalTable cannot be null");
+        Objects.requireNonNull(keys, "keySelector cannot be null");
+        Objects.requireNonNull(joiner, "joiner cannot be null");
         var join = (ValueJoinerWithStreamAndMappedKey<Object, Object, Object, Object, Object>)
                 (ValueJoinerWithStreamAndMappedKey<?, ?, ?, ?, ?>) joiner;
         var key = (KeyValueMapper<@Nullable Object, Object, @Nullable Object>) (KeyValueMapper<?, ?, ?>) keys;

@@ -1,10 +1,13 @@
 package io.splashdam.engine.dsl;
 
+import static io.splashdam.engine.dsl.Arguments.given;
+
 import io.splashdam.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +53,8 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
 
     @Override
     public <O, R> KTable<K, R> join(
-            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
-        return joined(other, joiner, TableTableJoin.Kind.INNER, named, null);
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named) {
+        return joined(other, joiner, TableTableJoin.Kind.INNER, given(named), null);
     }
 
     @Override
@@ -59,6 +62,7 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         return joined(other, joiner, TableTableJoin.Kind.INNER, null, materialized);
     }
 
@@ -66,9 +70,10 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
     public <O, R> KTable<K, R> join(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named,
+            Named named,
             Materialized<K, R, ?> materialized) {
-        return joined(other, joiner, TableTableJoin.Kind.INNER, named, materialized);
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return joined(other, joiner, TableTableJoin.Kind.INNER, given(named), materialized);
     }
 
     @Override
@@ -78,8 +83,8 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
 
     @Override
     public <O, R> KTable<K, R> leftJoin(
-            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
-        return joined(other, joiner, TableTableJoin.Kind.LEFT, named, null);
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named) {
+        return joined(other, joiner, TableTableJoin.Kind.LEFT, given(named), null);
     }
 
     @Override
@@ -87,6 +92,7 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         return joined(other, joiner, TableTableJoin.Kind.LEFT, null, materialized);
     }
 
@@ -94,9 +100,10 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
     public <O, R> KTable<K, R> leftJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named,
+            Named named,
             Materialized<K, R, ?> materialized) {
-        return joined(other, joiner, TableTableJoin.Kind.LEFT, named, materialized);
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return joined(other, joiner, TableTableJoin.Kind.LEFT, given(named), materialized);
     }
 
     @Override
@@ -106,8 +113,8 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
 
     @Override
     public <O, R> KTable<K, R> outerJoin(
-            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, @Nullable Named named) {
-        return joined(other, joiner, TableTableJoin.Kind.OUTER, named, null);
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named) {
+        return joined(other, joiner, TableTableJoin.Kind.OUTER, given(named), null);
     }
 
     @Override
@@ -115,6 +122,7 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
         return joined(other, joiner, TableTableJoin.Kind.OUTER, null, materialized);
     }
 
@@ -122,9 +130,10 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
     public <O, R> KTable<K, R> outerJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            @Nullable Named named,
+            Named named,
             Materialized<K, R, ?> materialized) {
-        return joined(other, joiner, TableTableJoin.Kind.OUTER, named, materialized);
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return joined(other, joiner, TableTableJoin.Kind.OUTER, given(named), materialized);
     }
 
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
@@ -134,6 +143,8 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
             TableTableJoin.Kind kind,
             @Nullable Named named,
             @Nullable Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(other, "other can't be null");
+        Objects.requireNonNull(joiner, "joiner can't be null");
         var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
         return new TableTableJoins<K, V, O, R>(
                         graph,

@@ -5,6 +5,7 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return join(other, (key, left, right) -> joiner.apply(left, right), windows, how);
+        return join(other, withKey(joiner), windows, how);
     }
 
     @Override
@@ -54,8 +55,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return joined(
-                DslStream.of(other), new StreamStreamJoins<K, V, O, R>(graph, windows, how, false, false, joiner), how);
+        return joined(other, joiner, windows, how, false, false);
     }
 
     @Override
@@ -70,7 +70,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return leftJoin(other, (key, left, right) -> joiner.apply(left, right), windows, how);
+        return leftJoin(other, withKey(joiner), windows, how);
     }
 
     @Override
@@ -87,8 +87,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return joined(
-                DslStream.of(other), new StreamStreamJoins<K, V, O, R>(graph, windows, how, true, false, joiner), how);
+        return joined(other, joiner, windows, how, true, false);
     }
 
     @Override
@@ -103,7 +102,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return outerJoin(other, (key, left, right) -> joiner.apply(left, right), windows, how);
+        return outerJoin(other, withKey(joiner), windows, how);
     }
 
     @Override
@@ -120,12 +119,22 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
             StreamJoined<K, V, O> how) {
-        return joined(
-                DslStream.of(other), new StreamStreamJoins<K, V, O, R>(graph, windows, how, true, true, joiner), how);
+        return joined(other, joiner, windows, how, true, true);
     }
 
     private <O, R> KStream<K, R> joined(
-            DslStream<K, O> other, StreamStreamJoins<K, V, O, R> join, StreamJoined<K, V, O> how) {
+            KStream<K, O> otherStream,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how,
+            boolean isLeftOuter,
+            boolean isRightOuter) {
+        DslStream<K, O> other = DslStream.of(otherStream);
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        Objects.requireNonNull(windows, "windows cannot be null");
+        Objects.requireNonNull(how, "streamJoined cannot be null");
+        StreamStreamJoins<K, V, O, R> join =
+                new StreamStreamJoins<>(graph, windows, how, isLeftOuter, isRightOuter, joiner);
         String left = hasNewKeys
                 ? graph.repartition(
                         how.named() != null ? how.named().name() + "-left" : node,
@@ -148,5 +157,10 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
                 new StreamStreamJoins.StreamSerdes<>(keySerde, valueSerde),
                 new StreamStreamJoins.StreamSerdes<>(other.keySerde, other.valueSerde));
         return new DslStream<>(graph, merge, how.keySerde() != null ? how.keySerde() : keySerde, null, false);
+    }
+
+    static <K, V, O, R> ValueJoinerWithKey<K, V, O, R> withKey(ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        return (key, left, right) -> joiner.apply(left, right);
     }
 }

@@ -16,6 +16,7 @@ import io.splashdam.streams.kstream.ValueJoinerWithKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
     @Override
     public <O, R> KStream<K, R> join(
             KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
-        return join(table, (key, left, right) -> joiner.apply(left, right), how);
+        return join(table, withKey(joiner), how);
     }
 
     @Override
@@ -59,7 +60,7 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
     @Override
     public <O, R> KStream<K, R> leftJoin(
             KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
-        return leftJoin(table, (key, left, right) -> joiner.apply(left, right), how);
+        return leftJoin(table, withKey(joiner), how);
     }
 
     @Override
@@ -82,6 +83,8 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Joined<K, V, O> how,
             boolean isLeft) {
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        Objects.requireNonNull(how, "joined cannot be null");
         var join = (ValueJoinerWithKey<@Nullable Object, @Nullable Object, @Nullable Object, @Nullable Object>)
                 (ValueJoinerWithKey<?, ?, ?, ?>) joiner;
         Serde<K> keys = how.keySerde() != null ? how.keySerde() : keySerde;

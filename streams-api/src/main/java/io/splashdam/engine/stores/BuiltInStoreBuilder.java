@@ -78,6 +78,7 @@ public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBui
 
     @Override
     public StoreBuilder<T> withLoggingEnabled(Map<String, String> config) {
+        Objects.requireNonNull(config, "config cannot be null");
         spec = spec.withLogging(true).withChangelogConfig(config);
         return this;
     }

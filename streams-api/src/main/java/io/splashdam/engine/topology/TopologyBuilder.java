@@ -7,9 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the nodes and stores of a topology and rejects invalid ones. Not thread-safe. */
 public final class TopologyBuilder {
@@ -21,6 +23,36 @@ public final class TopologyBuilder {
     private final Set<String> globalSources = new LinkedHashSet<>();
     private final Set<String> globalStores = new LinkedHashSet<>();
     private final List<ConnectorRef> connectors = new ArrayList<>();
+    private boolean isDeferring;
+    private @Nullable TopologyException deferred;
+
+    /**
+     * Returns a builder whose methods throw no {@link TopologyException} until {@link #throwDeferred} has been called.
+     * The DSL of Kafka Streams reports conflicts in {@code build()}.
+     */
+    public static TopologyBuilder deferring() {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.isDeferring = true;
+        return builder;
+    }
+
+    /** Throws the first exception that has been deferred, if there is one. Later exceptions are not deferred. */
+    public void throwDeferred() {
+        isDeferring = false;
+        if (deferred != null) {
+            throw deferred;
+        }
+    }
+
+    /** Rejects the topology, now or in {@link #throwDeferred}. */
+    public void reject(String reason) {
+        if (!isDeferring) {
+            throw new TopologyException(reason);
+        }
+        if (deferred == null) {
+            deferred = new TopologyException(reason);
+        }
+    }
 
     /**
      * Adds a node.
@@ -29,24 +61,26 @@ public final class TopologyBuilder {
      *     topic
      */
     public TopologyBuilder add(TopologyNode topologyNode) {
-        if (topologyNode.name().isBlank()) {
-            throw new TopologyException("a node has no name");
+        Objects.requireNonNull(topologyNode.name(), "name cannot be null");
+        if (topologyNode.parents().isEmpty() && !(topologyNode instanceof SourceNode)) {
+            reject("node " + topologyNode.name() + " has no parent; name the nodes that its records come from");
         }
         if (nodes.containsKey(topologyNode.name())) {
-            throw new TopologyException(
-                    "two nodes are named " + topologyNode.name() + "; give one of them another name with Named.as");
+            reject("two nodes are named " + topologyNode.name() + "; give one of them another name with Named.as");
+            return this;
         }
         for (String parent : topologyNode.parents()) {
             if (parent.equals(topologyNode.name())) {
-                throw new TopologyException("node " + parent + " is its own parent, which would create a cycle;"
+                reject("node " + parent + " is its own parent, which would create a cycle;"
                         + " name the node that its records come from");
             }
             if (!nodes.containsKey(parent)) {
-                throw new TopologyException("node " + topologyNode.name() + " has the unknown parent " + parent
-                        + "; add " + parent + " before it");
+                reject("node " + topologyNode.name() + " has the unknown parent " + parent + "; add " + parent
+                        + " before it");
+                return this;
             }
             if (nodes.get(parent) instanceof SinkNode) {
-                throw new TopologyException("node " + topologyNode.name() + " has the sink " + parent
+                reject("node " + topologyNode.name() + " has the sink " + parent
                         + " as its parent; a sink has no children: read its topic with another source");
             }
         }
@@ -62,7 +96,7 @@ public final class TopologyBuilder {
 
     private void checkTopics(SourceNode source) {
         if (source.topics().isEmpty() && source.pattern() == null) {
-            throw new TopologyException("source " + source.name() + " reads no topic");
+            reject("source " + source.name() + " reads no topic");
         }
         for (TopologyNode topologyNode : nodes.values()) {
             if (topologyNode instanceof SourceNode other) {
@@ -70,22 +104,22 @@ public final class TopologyBuilder {
                 checkPattern(other, source);
                 for (String topic : source.topics()) {
                     if (other.topics().contains(topic)) {
-                        throw new TopologyException("topic " + topic + " is read by " + other.name() + " and by "
-                                + source.name() + "; call stream once and use its result twice");
+                        reject("topic " + topic + " is read by " + other.name() + " and by " + source.name()
+                                + "; call stream once and use its result twice");
                     }
                 }
             }
         }
     }
 
-    private static void checkPattern(SourceNode source, SourceNode other) {
+    private void checkPattern(SourceNode source, SourceNode other) {
         Pattern pattern = source.pattern();
         if (pattern == null) {
             return;
         }
         for (String topic : other.topics()) {
             if (pattern.matcher(topic).matches()) {
-                throw new TopologyException("topic " + topic + " is read by " + other.name()
+                reject("topic " + topic + " is read by " + other.name()
                         + " and also matches the pattern " + pattern + " of " + source.name()
                         + "; use a more specific pattern");
             }
@@ -95,12 +129,12 @@ public final class TopologyBuilder {
     private void checkStores(ProcessorNode processor) {
         for (String store : processor.stores()) {
             if (!stores.containsKey(store)) {
-                throw new TopologyException("processor " + processor.name() + " uses the unknown store " + store
+                reject("processor " + processor.name() + " uses the unknown store " + store
                         + "; add it before, with addStateStore");
             }
             if (globalStores.contains(store)) {
-                throw new TopologyException("processor " + processor.name() + " is connected to the global store "
-                        + store + "; remove the connection: every processor can read global stores without one");
+                reject("processor " + processor.name() + " is connected to the global store " + store
+                        + "; remove the connection: every processor can read global stores without one");
             }
         }
     }
@@ -113,8 +147,7 @@ public final class TopologyBuilder {
     public TopologyBuilder addStore(StoreSpec store, StoreSerdes serdes) {
         storeSerdes.put(store.name(), serdes);
         if (stores.putIfAbsent(store.name(), store) != null) {
-            throw new TopologyException(
-                    "two stores are named " + store.name() + "; give one of them another name with Materialized.as");
+            reject("two stores are named " + store.name() + "; give one of them another name with Materialized.as");
         }
         StoreSpec expiry = store.expiry();
         return expiry == null ? this : addStore(expiry, new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()));
@@ -127,11 +160,11 @@ public final class TopologyBuilder {
      */
     public TopologyBuilder addGlobal(StoreSpec store, StoreSerdes serdes, SourceNode source, ProcessorNode processor) {
         if (source.topics().size() != 1) {
-            throw new TopologyException("global store " + store.name() + " must be filled from exactly one topic,"
-                    + " but its source reads " + source.topics());
+            reject("global store " + store.name() + " must be filled from exactly one topic," + " but its source reads "
+                    + source.topics());
         }
         if (store.shape().isExpiring()) {
-            throw new TopologyException("the global store " + store.name()
+            reject("the global store " + store.name()
                     + " cannot have a time to live, because each instance would delete rows on its own;"
                     + " write deletions to its topic instead");
         }
@@ -146,7 +179,8 @@ public final class TopologyBuilder {
     /** Connects a processor that has already been added to another store. */
     public TopologyBuilder connect(String processor, String store) {
         if (!(nodes.get(processor) instanceof ProcessorNode node)) {
-            throw new TopologyException("there is no processor " + processor + " to connect to store " + store);
+            reject("there is no processor " + processor + " to connect to store " + store);
+            return this;
         }
         if (!node.stores().contains(store)) {
             List<String> connected = new ArrayList<>(node.stores());
@@ -170,7 +204,7 @@ public final class TopologyBuilder {
      */
     public TopologyBuilder addRepartition(Repartition repartition) {
         if (repartitions.putIfAbsent(repartition.topic(), repartition) != null) {
-            throw new TopologyException("two repartition topics are named " + repartition.topic()
+            reject("two repartition topics are named " + repartition.topic()
                     + "; give one of them another name with Grouped.as");
         }
         return this;
@@ -201,15 +235,8 @@ public final class TopologyBuilder {
         return this;
     }
 
-    /**
-     * Returns the topology.
-     *
-     * @throws TopologyException if there is no source
-     */
+    /** Returns an immutable topology of everything that has been added so far. */
     public ProcessorTopology build() {
-        if (nodes.values().stream().noneMatch(SourceNode.class::isInstance)) {
-            throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
-        }
         return new ProcessorTopology(graph());
     }
 

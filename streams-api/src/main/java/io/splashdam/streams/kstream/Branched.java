@@ -30,12 +30,14 @@ public class Branched<K, V> {
     }
 
     /** Specifies the end of the name of the branch. */
-    public static <K, V> Branched<K, V> as(@Nullable String name) {
+    public static <K, V> Branched<K, V> as(String name) {
+        Objects.requireNonNull(name, "name cannot be null");
         return new Branched<>(name, null, null);
     }
 
     /** Sets the end of the name of the branch. */
-    public Branched<K, V> withName(@Nullable String name) {
+    public Branched<K, V> withName(String name) {
+        Objects.requireNonNull(name, "name cannot be null");
         return new Branched<>(name, chainFunction, chainConsumer);
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.stores.BuiltInSuppliers;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.errors.TopologyException;
@@ -169,7 +170,7 @@ public class Materialized<K, V, S extends StateStore> {
      * @throws IllegalArgumentException if the retention is negative
      */
     public Materialized<K, V, S> withRetention(Duration retention) {
-        if (retention.isNegative()) {
+        if (Arguments.ms(retention, "retention") < 0) {
             throw new IllegalArgumentException("Expected a retention of at least 0, but found " + retention);
         }
         this.retention = retention;

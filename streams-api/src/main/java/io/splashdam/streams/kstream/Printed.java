@@ -57,7 +57,7 @@ public class Printed<K, V> {
 
     /** Sets the label. The default is the name of the upstream operator. */
     public Printed<K, V> withLabel(String label) {
-        this.label = Objects.requireNonNull(label, "label cannot be null");
+        this.label = Objects.requireNonNull(label, "label can't be null");
         return this;
     }
 
@@ -69,7 +69,7 @@ public class Printed<K, V> {
 
     /** Sets the function that converts a record to text. */
     public Printed<K, V> withKeyValueMapper(KeyValueMapper<? super K, ? super V, String> mapper) {
-        this.mapper = Objects.requireNonNull(mapper, "mapper cannot be null");
+        this.mapper = Objects.requireNonNull(mapper, "mapper can't be null");
         return this;
     }
 

@@ -24,6 +24,9 @@ public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
 
     /** Returns a window that contains the records from {@code start} on. */
     public UnlimitedWindows startOn(Instant start) {
+        if (start == null) {
+            throw new IllegalArgumentException("Invalid value for parameter \"start\": it cannot be null");
+        }
         return new UnlimitedWindows(start.toEpochMilli());
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.engine.dsl.Arguments;
 import java.time.Duration;
 import java.util.Map;
 
@@ -26,13 +27,6 @@ public abstract class Windows<W extends Window> {
     public abstract long gracePeriodMs();
 
     static long ms(Duration duration, String name) {
-        try {
-            return duration.toMillis();
-        } catch (ArithmeticException e) {
-            throw new IllegalArgumentException(
-                    "Invalid value for parameter \"" + name + "\" (value was: " + duration
-                            + "): it does not fit into a count of milliseconds",
-                    e);
-        }
+        return Arguments.ms(duration, name);
     }
 }

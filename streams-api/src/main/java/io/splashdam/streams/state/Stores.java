@@ -1,11 +1,13 @@
 package io.splashdam.streams.state;
 
+import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.stores.BuiltInSuppliers;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
 import java.time.Duration;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -39,41 +41,46 @@ public final class Stores {
      * Describes a versioned store (KIP-889), whose old versions are kept for {@code historyRetention} of stream time.
      */
     public static VersionedBytesStoreSupplier persistentVersionedKeyValueStore(String name, Duration historyRetention) {
-        return new BuiltInSuppliers.Versioned(name, historyRetention.toMillis(), null);
+        return new BuiltInSuppliers.Versioned(name, Arguments.ms(historyRetention, "historyRetention"), null);
     }
 
     /** Describes a versioned store with segments of this length. Shorter segments suit keys that change often. */
     public static VersionedBytesStoreSupplier persistentVersionedKeyValueStore(
             String name, Duration historyRetention, Duration segmentInterval) {
-        return new BuiltInSuppliers.Versioned(name, historyRetention.toMillis(), segmentInterval);
+        Arguments.ms(segmentInterval, "segmentInterval");
+        return new BuiltInSuppliers.Versioned(
+                name, Arguments.ms(historyRetention, "historyRetention"), segmentInterval);
     }
 
     /** Describes a window store. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier persistentWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return new BuiltInSuppliers.Windows(name, retention.toMillis(), windowSize.toMillis(), retainDuplicates);
+        return new BuiltInSuppliers.Windows(
+                name, Arguments.ms(retention, "retention"), Arguments.ms(windowSize, "windowSize"), retainDuplicates);
     }
 
     /** Describes a window store. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier persistentTimestampedWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return new BuiltInSuppliers.Windows(name, retention.toMillis(), windowSize.toMillis(), retainDuplicates);
+        return new BuiltInSuppliers.Windows(
+                name, Arguments.ms(retention, "retention"), Arguments.ms(windowSize, "windowSize"), retainDuplicates);
     }
 
     /** Describes a window store. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier inMemoryWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
-        return new BuiltInSuppliers.Windows(name, retention.toMillis(), windowSize.toMillis(), retainDuplicates);
+        return new BuiltInSuppliers.Windows(
+                name, Arguments.ms(retention, "retention"), Arguments.ms(windowSize, "windowSize"), retainDuplicates);
     }
 
     /** Describes a session store. */
     public static SessionBytesStoreSupplier persistentSessionStore(String name, Duration retention) {
-        return new BuiltInSuppliers.Sessions(name, retention.toMillis());
+        return new BuiltInSuppliers.Sessions(name, Arguments.ms(retention, "retention"));
     }
 
     /** Describes a session store. */
     public static SessionBytesStoreSupplier inMemorySessionStore(String name, Duration retention) {
-        return new BuiltInSuppliers.Sessions(name, retention.toMillis());
+        return new BuiltInSuppliers.Sessions(name, Arguments.ms(retention, "retention"));
     }
 
     /** Returns the builder of a key-value store. */
@@ -103,6 +110,7 @@ public final class Stores {
     /** Returns the builder of a window store. */
     public static <K, V> StoreBuilder<WindowStore<K, V>> windowStoreBuilder(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        Objects.requireNonNull(supplier, "supplier cannot be null");
         return new BuiltInStoreBuilder<>(
                 supplier,
                 ValueLayout.PLAIN,
@@ -113,6 +121,7 @@ public final class Stores {
     /** Returns the builder of a window store whose values have timestamps. */
     public static <K, V> StoreBuilder<TimestampedWindowStore<K, V>> timestampedWindowStoreBuilder(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        Objects.requireNonNull(supplier, "supplier cannot be null");
         return new BuiltInStoreBuilder<>(
                 supplier,
                 ValueLayout.TIMESTAMPED,
@@ -123,6 +132,7 @@ public final class Stores {
     /** Returns the builder of a session store. */
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessionStoreBuilder(
             SessionBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        Objects.requireNonNull(supplier, "supplier cannot be null");
         return new BuiltInStoreBuilder<>(
                 supplier,
                 ValueLayout.PLAIN,

@@ -87,15 +87,16 @@ class DescriptionTest {
     }
 
     @Test
-    void aTopologyWithoutSourceIsRefused() {
-        assertThatThrownBy(builder::build).isInstanceOf(TopologyException.class).hasMessageContaining("no source");
+    void aTopologyMayBeEmpty() {
+        assertThat(builder.build().describe().subtopologies()).isEmpty();
     }
 
     @Test
     void oneNameForTwoNodesIsRefused() {
         KStream<String, String> lines = builder.stream("lines");
         lines.filter((k, v) -> true, Named.as("x"));
-        assertThatThrownBy(() -> lines.filter((k, v) -> true, Named.as("x")))
+        lines.filter((k, v) -> true, Named.as("x"));
+        assertThatThrownBy(builder::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("two nodes are named x")
                 .hasMessageContaining("Named.as");
@@ -107,7 +108,8 @@ class DescriptionTest {
                         "lines", Consumed.with(Serdes.String(), Serdes.String()))
                 .groupByKey();
         grouped.count(Materialized.as("s"));
-        assertThatThrownBy(() -> grouped.count(Materialized.as("s")))
+        grouped.count(Materialized.as("s"));
+        assertThatThrownBy(builder::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("two stores are named s");
     }
@@ -115,7 +117,8 @@ class DescriptionTest {
     @Test
     void oneTopicForTwoSourcesIsRefused() {
         builder.stream("lines");
-        assertThatThrownBy(() -> builder.table("lines"))
+        builder.table("lines");
+        assertThatThrownBy(builder::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("topic lines is read by");
     }

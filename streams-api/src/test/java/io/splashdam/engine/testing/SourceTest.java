@@ -58,11 +58,15 @@ class SourceTest {
     void oneTopicHasOneResetPolicy() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in");
-        assertThatThrownBy(() -> builder.stream("in", Consumed.with(AutoOffsetReset.latest())))
+        builder.stream("in", Consumed.with(AutoOffsetReset.latest()));
+        assertThatThrownBy(builder::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("[in]")
                 .hasMessageContaining("policies default and latest");
-        assertThatThrownBy(() -> builder.stream(List.of("in", "other")))
+        StreamsBuilder overlapping = new StreamsBuilder();
+        overlapping.stream("in");
+        overlapping.stream(List.of("in", "other"));
+        assertThatThrownBy(overlapping::build)
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("topic in is read by");
     }
