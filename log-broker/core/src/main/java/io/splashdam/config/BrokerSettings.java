@@ -488,6 +488,114 @@ final class BrokerSettings {
             NO_LIMIT,
             "The maximum of group.consumer.assignment.interval.ms, and of consumer.assignment.interval.ms of"
                     + " individual groups."));
+    static final Setting GROUP_STREAMS_SESSION_TIMEOUT_MS = add(Setting.int32(
+            "group.streams.session.timeout.ms",
+            MS,
+            "45000",
+            1,
+            NO_LIMIT,
+            "The time after which a member of a streams group (KIP-1071) is removed if it sends no heartbeat."));
+    static final Setting GROUP_STREAMS_MIN_SESSION_TIMEOUT_MS = add(
+            Setting.int32(
+                    "group.streams.min.session.timeout.ms",
+                    MS,
+                    "45000",
+                    1,
+                    NO_LIMIT,
+                    "The minimum of group.streams.session.timeout.ms, and of streams.session.timeout.ms of individual groups."));
+    static final Setting GROUP_STREAMS_MAX_SESSION_TIMEOUT_MS = add(
+            Setting.int32(
+                    "group.streams.max.session.timeout.ms",
+                    MS,
+                    "60000",
+                    1,
+                    NO_LIMIT,
+                    "The maximum of group.streams.session.timeout.ms, and of streams.session.timeout.ms of individual groups."));
+    static final Setting GROUP_STREAMS_HEARTBEAT_INTERVAL_MS = add(Setting.int32(
+            "group.streams.heartbeat.interval.ms",
+            MS,
+            "5000",
+            1,
+            NO_LIMIT,
+            "The interval at which members of a streams group send heartbeats."));
+    static final Setting GROUP_STREAMS_MIN_HEARTBEAT_INTERVAL_MS = add(
+            Setting.int32(
+                    "group.streams.min.heartbeat.interval.ms",
+                    MS,
+                    "5000",
+                    1,
+                    NO_LIMIT,
+                    "The minimum of group.streams.heartbeat.interval.ms, and of streams.heartbeat.interval.ms of individual groups."));
+    static final Setting GROUP_STREAMS_MAX_HEARTBEAT_INTERVAL_MS = add(
+            Setting.int32(
+                    "group.streams.max.heartbeat.interval.ms",
+                    MS,
+                    "15000",
+                    1,
+                    NO_LIMIT,
+                    "The maximum of group.streams.heartbeat.interval.ms, and of streams.heartbeat.interval.ms of individual groups."));
+    static final Setting GROUP_STREAMS_ASSIGNMENT_INTERVAL_MS = add(Setting.int32(
+            "group.streams.assignment.interval.ms",
+            MS,
+            "0",
+            0,
+            NO_LIMIT,
+            "The minimum time between two assignments of a streams group (Kafka: 1000)."));
+    static final Setting GROUP_STREAMS_MIN_ASSIGNMENT_INTERVAL_MS = add(
+            Setting.int32(
+                    "group.streams.min.assignment.interval.ms",
+                    MS,
+                    "0",
+                    0,
+                    NO_LIMIT,
+                    "The minimum of group.streams.assignment.interval.ms, and of streams.assignment.interval.ms of individual groups."));
+    static final Setting GROUP_STREAMS_MAX_ASSIGNMENT_INTERVAL_MS = add(
+            Setting.int32(
+                    "group.streams.max.assignment.interval.ms",
+                    MS,
+                    "15000",
+                    0,
+                    NO_LIMIT,
+                    "The maximum of group.streams.assignment.interval.ms, and of streams.assignment.interval.ms of individual groups."));
+    static final Setting GROUP_STREAMS_INITIAL_REBALANCE_DELAY_MS = add(Setting.int32(
+            "group.streams.initial.rebalance.delay.ms",
+            MS,
+            "0",
+            0,
+            NO_LIMIT,
+            "The time that an empty streams group waits for more members before it assigns tasks (Kafka: 3000)."));
+    static final Setting GROUP_STREAMS_MAX_SIZE = add(Setting.int32(
+            "group.streams.max.size",
+            NONE,
+            ANY_COUNT,
+            1,
+            NO_LIMIT,
+            "The maximum number of members in a streams group. Each stream thread is a member."));
+    static final Setting GROUP_STREAMS_NUM_STANDBY_REPLICAS = add(Setting.int32(
+            "group.streams.num.standby.replicas",
+            NONE,
+            "0",
+            0,
+            NO_LIMIT,
+            "The number of standby tasks for each stateful task of a streams group."));
+    static final Setting GROUP_STREAMS_MAX_STANDBY_REPLICAS = add(
+            Setting.int32(
+                    "group.streams.max.standby.replicas",
+                    NONE,
+                    "2",
+                    0,
+                    NO_LIMIT,
+                    "The maximum of group.streams.num.standby.replicas, and of streams.num.standby.replicas of individual groups."));
+    static final Setting GROUP_STREAMS_RACK_AWARE_ASSIGNMENT_TAGS = add(Setting.list(
+            "group.streams.rack.aware.assignment.tags",
+            "",
+            List.of(),
+            "The keys of the client tags in which the instances with the copies of a task should differ."));
+    static final Setting GROUP_STREAMS_ASSIGNORS = add(Setting.list(
+            "group.streams.assignors",
+            "sticky",
+            List.of("sticky"),
+            "The task assignors of streams groups. Custom assignors are not supported."));
     static final Setting GROUP_PENDING_MAX_BYTES = add(Setting.int64(
             "group.coordinator.pending.max.bytes",
             BYTES,

@@ -1,6 +1,7 @@
 package io.splashdam.config;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Holds the configuration of groups that use the consumer protocol (KIP-848). The minimum and maximum values limit the
@@ -32,40 +33,38 @@ public record ConsumerGroupConfig(
         int assignmentIntervalMs,
         int minAssignmentIntervalMs,
         int maxAssignmentIntervalMs) {
+    private static final String SESSION = GroupSettings.SESSION_TIMEOUT_MS.name();
+    private static final String HEARTBEAT = GroupSettings.HEARTBEAT_INTERVAL_MS.name();
+    private static final String ASSIGNMENT = GroupSettings.ASSIGNMENT_INTERVAL_MS.name();
 
     /** Validates the settings, including each interval against its minimum and maximum. */
     public ConsumerGroupConfig {
-        within("group.consumer.session.timeout.ms", sessionTimeoutMs, minSessionTimeoutMs, maxSessionTimeoutMs);
-        within(
-                "group.consumer.heartbeat.interval.ms",
-                heartbeatIntervalMs,
-                minHeartbeatIntervalMs,
-                maxHeartbeatIntervalMs);
-        within(
-                "group.consumer.assignment.interval.ms",
-                assignmentIntervalMs,
-                minAssignmentIntervalMs,
-                maxAssignmentIntervalMs);
-        if (heartbeatIntervalMs >= sessionTimeoutMs) {
-            throw new ConfigException(
-                    "group.consumer.heartbeat.interval.ms",
-                    String.valueOf(heartbeatIntervalMs),
-                    "expected less than group.consumer.session.timeout.ms, which is " + sessionTimeoutMs);
-        }
+        GroupDefault.checkHeartbeat(
+                new GroupDefault(SESSION, sessionTimeoutMs, minSessionTimeoutMs, maxSessionTimeoutMs),
+                new GroupDefault(HEARTBEAT, heartbeatIntervalMs, minHeartbeatIntervalMs, maxHeartbeatIntervalMs));
+        GroupDefault.checkWithin(ASSIGNMENT, assignmentIntervalMs, minAssignmentIntervalMs, maxAssignmentIntervalMs);
         if (assignors.isEmpty()) {
             throw new ConfigException("group.consumer.assignors", "", "expected at least one of uniform and range");
         }
         assignors = List.copyOf(assignors);
     }
 
-    private static void within(String name, int value, int min, int max) {
-        if (value < min || value > max) {
-            throw new ConfigException(
-                    name,
-                    String.valueOf(value),
-                    "expected " + min + " to " + max + ", as set by " + name.replace("consumer.", "consumer.min.")
-                            + " and " + name.replace("consumer.", "consumer.max."));
-        }
+    GroupDefault session() {
+        return new GroupDefault(SESSION, sessionTimeoutMs, minSessionTimeoutMs, maxSessionTimeoutMs);
+    }
+
+    GroupDefault heartbeat() {
+        return new GroupDefault(HEARTBEAT, heartbeatIntervalMs, minHeartbeatIntervalMs, maxHeartbeatIntervalMs);
+    }
+
+    GroupDefault assignment() {
+        return new GroupDefault(ASSIGNMENT, assignmentIntervalMs, minAssignmentIntervalMs, maxAssignmentIntervalMs);
+    }
+
+    /** Checks the settings of one group against the limits. */
+    void check(Map<String, String> own) {
+        List.of(session(), heartbeat(), assignment()).forEach(each -> each.check(own));
+        GroupDefault.checkSession(session(), heartbeat(), own);
     }
 
     static ConsumerGroupConfig of(Settings settings) {

@@ -1,5 +1,8 @@
 package io.splashdam.config;
 
+import java.util.List;
+import java.util.Map;
+
 /**
  * Holds the configuration of consumer groups and their offsets.
  *
@@ -15,6 +18,7 @@ package io.splashdam.config;
  * @param offsetsTopicPartitions {@code offsets.topic.num.partitions}; only used when the topic is created
  * @param offsetsTopicSegmentBytes {@code offsets.topic.segment.bytes}
  * @param consumer the configuration of groups that use the consumer protocol
+ * @param streams the configuration of groups that use the streams protocol
  */
 public record GroupConfig(
         int minSessionTimeoutMs,
@@ -28,7 +32,8 @@ public record GroupConfig(
         long offsetsRetentionCheckIntervalMs,
         int offsetsTopicPartitions,
         int offsetsTopicSegmentBytes,
-        ConsumerGroupConfig consumer) {
+        ConsumerGroupConfig consumer,
+        StreamsGroupConfig streams) {
 
     /** Checks that the maximum session timeout is not below the minimum. */
     public GroupConfig {
@@ -56,6 +61,19 @@ public record GroupConfig(
                 settings.int64(BrokerSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_PARTITIONS),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_SEGMENT_BYTES),
-                ConsumerGroupConfig.of(settings));
+                ConsumerGroupConfig.of(settings),
+                StreamsGroupConfig.of(settings));
+    }
+
+    /**
+     * Applies changes to the settings of one group, and returns the result.
+     *
+     * @throws ConfigException if a change or the resulting combination is invalid
+     */
+    public Map<String, String> changed(Map<String, String> own, List<ConfigChange> changes) {
+        Map<String, String> changed = GroupSettings.changed(own, changes);
+        consumer.check(changed);
+        streams.check(changed);
+        return changed;
     }
 }

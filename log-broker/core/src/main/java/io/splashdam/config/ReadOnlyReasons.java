@@ -18,6 +18,9 @@ final class ReadOnlyReasons {
         REASONS.put(
                 "group.consumer.assignment.interval.ms",
                 "it is read when the broker starts; set consumer.assignment.interval.ms of a group, which changes at once");
+        REASONS.put(
+                "group.streams.assignment.interval.ms",
+                "it is read when the broker starts; set streams.assignment.interval.ms of a group, which changes at once");
         REASONS.put("num.io.threads", "requests are handled by the network threads");
         REASONS.put("background.threads", "this broker has no such threads");
         REASONS.put("log.cleaner.threads", "there is one cleaner thread");
@@ -46,7 +49,9 @@ final class ReadOnlyReasons {
         REASONS.put("share.", share);
         REASONS.put("group.share.", share);
         REASONS.put("errors.deadletterqueue.", share);
-        REASONS.put("group.streams.", "groups of the streams protocol are not supported yet");
+        REASONS.put(
+                "group.streams.assignor.offload.enable",
+                "assignments are always computed by the group coordinator's thread");
         REASONS.put(
                 "group.consumer.assignor.offload.enable",
                 "assignments are always computed by the group coordinator's thread");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,26 @@ record Setting(
      */
     String canonical(String text) {
         return canonicalOf(name, type, unit, min, max, choices, text);
+    }
+
+    /**
+     * Appends elements to a list or subtracts them, and returns the result.
+     *
+     * @throws ConfigException if the setting is not a list, or an appended element is invalid
+     */
+    String changedList(String current, ConfigChange.Op op, @Nullable String value) {
+        if (type != ConfigType.LIST || value == null) {
+            throw new ConfigException(
+                    name, String.valueOf(value), "only lists can be appended to or subtracted from; set it instead");
+        }
+        Set<String> elements = new LinkedHashSet<>(Settings.elements(current));
+        if (op == ConfigChange.Op.APPEND) {
+            elements.addAll(Settings.elements(canonical(value)));
+        } else {
+            // As in Kafka, an element that is not in the list need not be a valid one.
+            Settings.elements(value).forEach(elements::remove);
+        }
+        return String.join(",", elements);
     }
 
     /** Returns a short description of the valid values. */

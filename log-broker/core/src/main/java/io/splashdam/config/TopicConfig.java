@@ -8,10 +8,8 @@ import io.splashdam.log.Durability;
 import io.splashdam.log.LogConfig;
 import io.splashdam.log.TimestampType;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -203,21 +201,11 @@ public final class TopicConfig {
 
     private String changedList(ConfigChange change, Map<String, String> changed) {
         String name = change.name();
-        String value = String.valueOf(change.value());
         requireKnown(name);
         TopicSetting known = TopicSettings.all().get(name);
-        if (known == null || known.setting().type() != ConfigType.LIST || change.value() == null) {
-            throw new ConfigException(name, value, "only lists can be appended to or subtracted from; set it instead");
-        }
-        String now = changed.containsKey(name) ? changed.get(name) : settings.text(known.setting());
-        Set<String> elements = new LinkedHashSet<>(Settings.elements(String.valueOf(now)));
-        if (change.op() == ConfigChange.Op.APPEND) {
-            elements.addAll(Settings.elements(known.setting().canonical(value)));
-        } else {
-            // As in Kafka, an element that is not in the list need not be a valid one.
-            Settings.elements(value).forEach(elements::remove);
-        }
-        return String.join(",", elements);
+        Setting setting = known == null ? TopicSettings.INTERNAL_SEGMENT_BYTES : known.setting();
+        String now = changed.containsKey(name) || known == null ? changed.get(name) : settings.text(setting);
+        return setting.changedList(String.valueOf(now), change.op(), change.value());
     }
 
     /** Returns the settings of the topic itself in canonical form, as they are stored in the metadata. */

@@ -3,7 +3,6 @@ package io.splashdam.controller;
 import io.splashdam.access.Caller;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.config.ConfigChange;
-import io.splashdam.config.ConsumerGroupTimes;
 import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.controller.Controller.Outcome;
 import java.util.ArrayList;
@@ -46,7 +45,7 @@ public final class GroupConfigChanges {
     }
 
     private Map<String, String> changed(Map<String, String> own, List<ConfigChange> changes) {
-        return ConsumerGroupTimes.changed(config.current().group().consumer(), own, changes);
+        return config.current().group().changed(own, changes);
     }
 
     private CompletableFuture<Outcome> change(String group, ConfigUpdate update, boolean validateOnly) {

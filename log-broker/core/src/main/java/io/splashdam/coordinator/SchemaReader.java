@@ -3,8 +3,11 @@ package io.splashdam.coordinator;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,10 +81,7 @@ public final class SchemaReader {
 
     /** Reads a nullable array of int32 in a flexible version. Returns an empty array for null. */
     public int[] nullableInt32s() {
-        if (in.hasRemaining() && in.get(in.position()) == 0) {
-            return new int[0];
-        }
-        return int32s();
+        return isAtNull() ? new int[0] : int32s();
     }
 
     /** Reads an array of int32. */
@@ -95,28 +95,50 @@ public final class SchemaReader {
 
     /** Reads an array of strings. */
     public List<String> strings() {
+        return array(this::string);
+    }
+
+    /** Reads an array. Calls {@code element} to read each element. */
+    public <T> List<T> array(Supplier<T> element) {
         int count = arrayLength();
-        List<String> strings = new ArrayList<>(count);
+        List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            strings.add(string());
+            elements.add(element.get());
         }
-        return strings;
+        return elements;
+    }
+
+    /** Reads an array of structures. Calls {@code fields} to read each one, and skips its tagged fields. */
+    public <T> List<T> structures(Supplier<T> fields) {
+        return array(() -> {
+            T structure = fields.get();
+            skipTags();
+            return structure;
+        });
+    }
+
+    /** Returns whether the next string or array of a flexible version is null, without reading it. */
+    public boolean isAtNull() {
+        return in.hasRemaining() && in.get(in.position()) == 0;
     }
 
     /** Reads the tagged fields at the end of a structure. Returns the field with this tag, or null if there is none. */
     @Nullable
     public SchemaReader tagged(int tag) {
-        SchemaReader wanted = null;
+        return tags().get(tag);
+    }
+
+    /** Reads the tagged fields at the end of a structure, and returns them by tag. */
+    public Map<Integer, SchemaReader> tags() {
+        Map<Integer, SchemaReader> fields = new HashMap<>();
         int tags = unsignedVarint();
         for (int i = 0; i < tags; i++) {
-            int number = unsignedVarint();
-            byte[] bytes = raw(unsignedVarint());
-            if (number == tag) {
-                wanted = new SchemaReader(bytes);
-                wanted.useFlexibleFormat();
-            }
+            int tag = unsignedVarint();
+            SchemaReader field = new SchemaReader(raw(unsignedVarint()));
+            field.useFlexibleFormat();
+            fields.put(tag, field);
         }
-        return wanted;
+        return fields;
     }
 
     /** Reads a UUID of 16 bytes. */

@@ -3,7 +3,10 @@ package io.splashdam.coordinator;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the primitive types of Kafka's message schemas into a growing buffer. Each instance writes one value. */
@@ -83,6 +86,13 @@ public final class SchemaWriter {
         return unsignedVarint(length + 1);
     }
 
+    /** Writes an array in a flexible version. Calls {@code write} to write each element. */
+    public <T> SchemaWriter compactArray(Collection<T> elements, Consumer<T> write) {
+        compactArray(elements.size());
+        elements.forEach(write);
+        return this;
+    }
+
     /** Ends a structure of a flexible version without tagged fields. */
     public SchemaWriter noTags() {
         return unsignedVarint(0);
@@ -93,6 +103,16 @@ public final class SchemaWriter {
         byte[] bytes = field.toBytes();
         unsignedVarint(1).unsignedVarint(tag).unsignedVarint(bytes.length);
         return raw(bytes);
+    }
+
+    /** Ends a structure of a flexible version with any number of tagged fields. */
+    public SchemaWriter tags(SortedMap<Integer, SchemaWriter> fields) {
+        unsignedVarint(fields.size());
+        fields.forEach((tag, field) -> {
+            byte[] bytes = field.toBytes();
+            unsignedVarint(tag).unsignedVarint(bytes.length).raw(bytes);
+        });
+        return this;
     }
 
     /** Writes a UUID as 16 bytes. */

@@ -184,6 +184,8 @@ class BrokerConfigTest {
                         "log.cleaner.dedupe.buffer.size",
                         "group.initial.rebalance.delay.ms",
                         "group.consumer.assignment.interval.ms",
+                        "group.streams.assignment.interval.ms",
+                        "group.streams.initial.rebalance.delay.ms",
                         "offsets.topic.num.partitions",
                         "transaction.state.log.num.partitions");
     }

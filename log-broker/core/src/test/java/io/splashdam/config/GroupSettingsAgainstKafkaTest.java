@@ -47,13 +47,17 @@ class GroupSettingsAgainstKafkaTest {
             " 45000 ",
             "5000.0",
             "abc",
+            "sticky",
+            "zone,rack",
+            "zone,zone",
+            "zone,,rack",
             "true");
 
     @Test
-    void theNamesAreThoseOfKafkasConsumerGroups() {
+    void theNamesAreThoseOfKafkasConsumerAndStreamsGroups() {
         Set<String> kafkas = new HashSet<>();
         for (String name : GroupConfig.configNames()) {
-            if (name.startsWith("consumer.") && !GroupConfig.isInternal(name)) {
+            if (name.matches("(consumer|streams)\\..*") && !GroupConfig.isInternal(name)) {
                 kafkas.add(name);
             }
         }
@@ -66,7 +70,7 @@ class GroupSettingsAgainstKafkaTest {
     @Test
     void settingsForOtherGroupTypesAreRejected() {
         for (String name : GroupConfig.configNames()) {
-            if (!name.startsWith("consumer.")) {
+            if (!name.matches("(consumer|streams)\\..*")) {
                 assertThatThrownBy(() -> changed(broker(Map.of()), Map.of(), name, "1"))
                         .isInstanceOf(ConfigException.class)
                         .hasMessageContaining("are not supported yet");
@@ -91,11 +95,12 @@ class GroupSettingsAgainstKafkaTest {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> differences = new ArrayList<>();
         for (int round = 0; round < 3_000; round++) {
-            Map<String, String> broker = randomBroker(random);
+            String type = round % 2 == 0 ? "consumer." : "streams.";
+            Map<String, String> broker = randomBroker(type, random);
             Map<String, String> own = new HashMap<>();
             for (String name : GroupSettings.all().keySet()) {
-                if (random.nextInt(3) > 0) {
-                    own.put(name, String.valueOf(random.nextInt(0, 20_000)));
+                if (name.startsWith(type) && name.matches(".*(ms|replicas)") && random.nextInt(3) > 0) {
+                    own.put(name, String.valueOf(random.nextInt(0, name.endsWith("replicas") ? 4 : 20_000)));
                 }
             }
             compare(broker, own, differences);
@@ -104,15 +109,15 @@ class GroupSettingsAgainstKafkaTest {
         assertThat(differences).as("seed %d", seed).isEmpty();
     }
 
-    private static Map<String, String> randomBroker(SplittableRandom random) {
+    private static Map<String, String> randomBroker(String type, SplittableRandom random) {
         Map<String, String> broker = new HashMap<>();
         for (String kind : List.of("session.timeout.ms", "heartbeat.interval.ms", "assignment.interval.ms")) {
             int least = kind.startsWith("session") ? 10_000 : 1;
             int min = random.nextInt(least, least + 4_000);
             int value = random.nextInt(min, min + 2_000);
-            broker.put("group.consumer." + kind, String.valueOf(value));
-            broker.put("group.consumer.min." + kind, String.valueOf(min));
-            broker.put("group.consumer.max." + kind, String.valueOf(random.nextInt(value, value + 8_000)));
+            broker.put("group." + type + kind, String.valueOf(value));
+            broker.put("group." + type + "min." + kind, String.valueOf(min));
+            broker.put("group." + type + "max." + kind, String.valueOf(random.nextInt(value, value + 8_000)));
         }
         return broker;
     }
@@ -129,11 +134,25 @@ class GroupSettingsAgainstKafkaTest {
         Properties stored = new Properties();
         stored.putAll(own);
         Properties effective = GroupConfig.evaluate(stored, "g", kafka(broker), shares(broker));
-        ConsumerGroupTimes ours = ConsumerGroupTimes.of(broker(broker), own);
+        ConsumerGroupTimes ours = ConsumerGroupTimes.of(broker(broker).consumer(), own);
+        StreamsGroupSettings streams = StreamsGroupSettings.of(broker(broker).streams(), own);
         Map<String, Integer> values = Map.of(
-                "consumer.session.timeout.ms", ours.sessionTimeoutMs(),
-                "consumer.heartbeat.interval.ms", ours.heartbeatIntervalMs(),
-                "consumer.assignment.interval.ms", ours.assignmentIntervalMs());
+                "consumer.session.timeout.ms",
+                ours.sessionTimeoutMs(),
+                "consumer.heartbeat.interval.ms",
+                ours.heartbeatIntervalMs(),
+                "consumer.assignment.interval.ms",
+                ours.assignmentIntervalMs(),
+                "streams.session.timeout.ms",
+                streams.sessionTimeoutMs(),
+                "streams.heartbeat.interval.ms",
+                streams.heartbeatIntervalMs(),
+                "streams.assignment.interval.ms",
+                streams.assignmentIntervalMs(),
+                "streams.initial.rebalance.delay.ms",
+                streams.initialRebalanceDelayMs(),
+                "streams.num.standby.replicas",
+                streams.standbyReplicas());
         effective.forEach((name, value) -> {
             if (!String.valueOf(values.get(name)).equals(String.valueOf(value))) {
                 differences.add(
@@ -157,7 +176,7 @@ class GroupSettingsAgainstKafkaTest {
         List<ConfigChange> changes = new ArrayList<>();
         own.forEach((name, value) -> changes.add(new ConfigChange(ConfigChange.Op.SET, name, value)));
         try {
-            ConsumerGroupTimes.changed(broker(broker), Map.of(), changes);
+            broker(broker).changed(Map.of(), changes);
             return true;
         } catch (ConfigException refused) {
             return false;
@@ -165,12 +184,12 @@ class GroupSettingsAgainstKafkaTest {
     }
 
     private static Map<String, String> changed(
-            ConsumerGroupConfig broker, Map<String, String> own, String name, String value) {
-        return ConsumerGroupTimes.changed(broker, own, List.of(new ConfigChange(ConfigChange.Op.SET, name, value)));
+            io.splashdam.config.GroupConfig broker, Map<String, String> own, String name, String value) {
+        return broker.changed(own, List.of(new ConfigChange(ConfigChange.Op.SET, name, value)));
     }
 
-    private static ConsumerGroupConfig broker(Map<String, String> settings) {
-        return BrokerConfig.of(settings).group().consumer();
+    private static io.splashdam.config.GroupConfig broker(Map<String, String> settings) {
+        return BrokerConfig.of(settings).group();
     }
 
     private static GroupCoordinatorConfig kafka(Map<String, String> broker) {

@@ -66,6 +66,7 @@ class RunningClusterTest {
                             "kraft.version",
                             "transaction.version",
                             "group.version",
+                            "streams.version",
                             "eligible.leader.replicas.version");
             var share = Map.of("share.version", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE));
             assertThatThrownBy(direct.updateFeatures(share, new UpdateFeaturesOptions())

@@ -49,6 +49,8 @@ import io.splashdam.shaded.kafka.common.message.OffsetCommitRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetDeleteRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetFetchRequestData;
 import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
+import io.splashdam.shaded.kafka.common.message.StreamsGroupDescribeRequestData;
+import io.splashdam.shaded.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import io.splashdam.shaded.kafka.common.message.SyncGroupRequestData;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData;
 import io.splashdam.shaded.kafka.common.message.UpdateFeaturesRequestData;
@@ -148,6 +150,8 @@ public final class ApiRouter implements FrameHandler {
         route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(context));
         route(74, ListConfigResourcesRequestData.class, new ListConfigResources(context));
         route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(context));
+        route(88, StreamsGroupHeartbeatRequestData.class, new StreamsGroupHeartbeat(context));
+        route(89, StreamsGroupDescribeRequestData.class, new StreamsGroupDescribe(context));
         var controlPlane = context.controlPlane();
         if (controlPlane != null) {
             ForwardedApi forwarded = new ForwardedApi(controlPlane::forward);

@@ -63,6 +63,14 @@ final class RequestThrottle {
         return quota == null || bytes == 0 || admit(quota.useIfItFits((double) bytes));
     }
 
+    /** Returns a throttle with only the mutation quota, which does not mute the connection. Another thread may use it. */
+    RequestThrottle forLaterMutations() {
+        var quota = quotas.apply(QuotaType.MUTATION);
+        return quota == null
+                ? NONE
+                : new RequestThrottle(type -> type == QuotaType.MUTATION ? quota : null, delayMs -> {});
+    }
+
     /**
      * Creates or deletes partitions within the quota (KIP-599). A change that fails is refunded.
      *

@@ -13,6 +13,8 @@ public enum Feature {
     METADATA_VERSION("metadata.version", 33, 33),
     /** Level 1 is the consumer protocol (KIP-848), which clients with group.protocol=consumer require. */
     GROUP_VERSION("group.version", 1, 1),
+    /** Level 1 is the streams protocol (KIP-1071), which Kafka Streams with group.protocol=streams requires. */
+    STREAMS_VERSION("streams.version", 1, 1),
     /**
      * At level 2, the producer epoch is increased with each transaction, and Produce requests add partitions to the
      * transaction (KIP-890). Older clients work as before.

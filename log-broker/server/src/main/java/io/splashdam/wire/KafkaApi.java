@@ -51,6 +51,8 @@ import io.splashdam.shaded.kafka.common.message.ProduceRequestData;
 import io.splashdam.shaded.kafka.common.message.RemoveRaftVoterRequestData;
 import io.splashdam.shaded.kafka.common.message.SaslAuthenticateRequestData;
 import io.splashdam.shaded.kafka.common.message.SaslHandshakeRequestData;
+import io.splashdam.shaded.kafka.common.message.StreamsGroupDescribeRequestData;
+import io.splashdam.shaded.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import io.splashdam.shaded.kafka.common.message.SyncGroupRequestData;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData;
 import io.splashdam.shaded.kafka.common.message.UnregisterBrokerRequestData;
@@ -124,6 +126,8 @@ enum KafkaApi {
     DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0),
     ADD_RAFT_VOTER(80, 0, 1, 0),
     REMOVE_RAFT_VOTER(81, 0, 0, 0),
+    STREAMS_GROUP_HEARTBEAT(88, 0, 1, 0),
+    STREAMS_GROUP_DESCRIBE(89, 0, 1, 0),
     UNREGISTER_CONTROLLER(94, 0, 0, 0);
 
     private static final KafkaApi[] BY_KEY = new KafkaApi[128];
@@ -259,6 +263,8 @@ enum KafkaApi {
             case DESCRIBE_PRODUCERS -> new DescribeProducersRequestData();
             case CONSUMER_GROUP_HEARTBEAT -> new ConsumerGroupHeartbeatRequestData();
             case CONSUMER_GROUP_DESCRIBE -> new ConsumerGroupDescribeRequestData();
+            case STREAMS_GROUP_HEARTBEAT -> new StreamsGroupHeartbeatRequestData();
+            case STREAMS_GROUP_DESCRIBE -> new StreamsGroupDescribeRequestData();
             case LIST_CONFIG_RESOURCES -> new ListConfigResourcesRequestData();
             case DESCRIBE_TOPIC_PARTITIONS -> new DescribeTopicPartitionsRequestData();
             case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsRequestData();

@@ -81,7 +81,7 @@ class KafkaAdminToolsTest {
     void apiVersionsAreShown() throws Exception {
         assertThat(tool("BrokerApiVersionsCommand").out())
                 .contains("DescribeQuorum(55): 0 to 2", "DescribeTopicPartitions(75): 0")
-                .contains("StreamsGroupHeartbeat(88): UNSUPPORTED");
+                .contains("StreamsGroupHeartbeat(88): 0 to 1", "ShareGroupHeartbeat(76): UNSUPPORTED");
     }
 
     private Outcome tool(String name, Object... arguments) throws Exception {

@@ -137,10 +137,10 @@ enum AllowedDifference {
             "the returned offset can be fetched"),
     SETTINGS_OF_OTHER_GROUPS(
             "(set a group's that is for share groups|describe all of a group).*",
-            "responses.*errorCode|.*configs(\\.count|\\[(share|streams|errors|consumer\\.assignor)\\..*)",
-            "group configs for share groups and the streams protocol",
+            "responses.*errorCode|.*configs(\\.count|\\[(share|errors|consumer\\.assignor)\\..*)",
+            "group configs for share groups",
             "INVALID_CONFIG, and not described",
-            "these types of groups are not supported"),
+            "this type of group is not supported"),
     NO_MARKER_WITHOUT_RECORDS(
             "(see where the log ends|write without adding) .*",
             ".*(partitions|partitionResponses)\\[1]\\.(offset|baseOffset)",

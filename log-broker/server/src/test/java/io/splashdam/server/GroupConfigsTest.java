@@ -67,7 +67,8 @@ class GroupConfigsTest {
     void groupConfigOverridesTheFileAndIsKept() throws Exception {
         assertThat(describe(GROUP).entries())
                 .extracting(ConfigEntry::name)
-                .containsExactlyInAnyOrder(SESSION, HEARTBEAT, "consumer.assignment.interval.ms");
+                .hasSize(10)
+                .contains(SESSION, HEARTBEAT, "consumer.assignment.interval.ms", "streams.num.standby.replicas");
         assertEntry(HEARTBEAT, "6000", ConfigSource.STATIC_BROKER_CONFIG);
         alter(OpType.SET, HEARTBEAT, "7s").get();
         alter(OpType.SET, SESSION, "50000").get();

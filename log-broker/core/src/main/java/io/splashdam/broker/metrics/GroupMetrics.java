@@ -34,8 +34,15 @@ import org.jspecify.annotations.Nullable;
 public final class GroupMetrics implements GroupListener, MetricSource {
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final String COUNT = "kafka_coordinator_group_groupmetadatamanager_numgroups";
-    private static final List<String> STATES =
-            List.of("PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling", "Stable", "Dead", "Empty");
+    private static final List<String> STATES = List.of(
+            "PreparingRebalance",
+            "CompletingRebalance",
+            "NotReady",
+            "Assigning",
+            "Reconciling",
+            "Stable",
+            "Dead",
+            "Empty");
 
     private final Partitions partitions;
     private final Supplier<ClusterImage> image;

@@ -12,7 +12,6 @@ import io.splashdam.coordinator.GroupListener;
 import io.splashdam.coordinator.GroupMemory;
 import io.splashdam.coordinator.group.classic.ClassicGroup;
 import io.splashdam.coordinator.group.classic.ClassicGroupState;
-import io.splashdam.coordinator.group.classic.ClassicMember;
 import io.splashdam.coordinator.group.classic.ClassicRebalance;
 import io.splashdam.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.coordinator.group.classic.HeartbeatRequest;
@@ -40,13 +39,11 @@ import io.splashdam.coordinator.group.consumer.MemberState;
 import io.splashdam.coordinator.group.consumer.MemberSubscription;
 import io.splashdam.coordinator.group.consumer.Migration;
 import io.splashdam.coordinator.group.consumer.OwnedPartitions;
+import io.splashdam.coordinator.group.consumer.TimerQueue;
 import io.splashdam.coordinator.group.offset.GroupStore;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +65,9 @@ final class ConsumerGroups {
     private final ConsumerHeartbeat heartbeat;
     private final ClassicProtocolAdapter classicProtocolAdapter;
     private final Migration migration;
-    private final Map<String, ConsumerTimers> timers = new HashMap<>();
-    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
+    private final TimerQueue timers = new TimerQueue();
     private final Supplier<ClusterImage> images;
     private final GroupMemory.ShardMemory memory;
-
-    /** A timer of a group. It is obsolete if the group's {@link ConsumerTimers#wakeUpMs} has another value. */
-    private record WakeUp(long atMs, String groupId) {}
 
     ConsumerGroups(
             GroupConfig config,
@@ -106,7 +99,7 @@ final class ConsumerGroups {
             if (group.isEmpty()) {
                 continue;
             }
-            ConsumerTimers groupTimers = timersOf(group.groupId());
+            ConsumerTimers groupTimers = timers.of(group.groupId());
             int sessionTimeoutMs = times(group.groupId(), images.get()).sessionTimeoutMs();
             for (ConsumerMember member : group.members()) {
                 MemberSubscription.Classic classic = member.subscription().classic();
@@ -120,7 +113,7 @@ final class ConsumerGroups {
                             now.nowMs() + member.subscription().rebalanceTimeoutMs());
                 }
             }
-            schedule(group.groupId());
+            timers.schedule(group.groupId());
         }
     }
 
@@ -128,14 +121,14 @@ final class ConsumerGroups {
         return ConsumerGroupTimes.of(config, image.groupConfigs(groupId));
     }
 
-    private ConsumerTimers timersOf(String groupId) {
-        return timers.computeIfAbsent(groupId, id -> new ConsumerTimers());
-    }
-
     // ---- members of the consumer protocol
 
     ConsumerHeartbeatResponse heartbeat(ConsumerHeartbeatRequest request, DecisionBuilder decisionBuilder) {
         ConsumerGroup group = store.consumerGroup(request.groupId());
+        if (store.streamsGroup(request.groupId()) != null) {
+            return ConsumerHeartbeatResponse.failed(
+                    ErrorCode.GROUP_ID_NOT_FOUND, "Group " + request.groupId() + " is not a consumer group.");
+        }
         if (request.isLeaving()) {
             return group == null ? notFound(request.groupId()) : leave(group, request, decisionBuilder);
         }
@@ -151,18 +144,14 @@ final class ConsumerGroups {
         }
         ClusterImage image = images.get();
         GroupDraft draft = draft(request.groupId(), group, classic, image);
-        ConsumerTimers groupTimers = timersOf(request.groupId());
+        ConsumerTimers groupTimers = timers.of(request.groupId());
         ConsumerGroupTimes times = times(request.groupId(), image);
         ConsumerHeartbeatResponse response =
                 heartbeat.heartbeat(draft, request, groupTimers, image, times, decisionBuilder.now());
         if (response.error().isNone() && draft.sizeBytes() > maxDecisionBytes) {
-            response = ConsumerHeartbeatResponse.failed(
-                    ErrorCode.UNKNOWN_SERVER_ERROR, "The group is too large to be stored in one batch.");
+            response = ConsumerHeartbeatResponse.failed(GroupError.TOO_LARGE);
         } else if (response.error().isNone() && request.hasSubscription() && !hasCapacityFor(draft, classic)) {
-            response = ConsumerHeartbeatResponse.failed(
-                    ErrorCode.GROUP_MAX_SIZE_REACHED,
-                    "The members of all groups need more memory than group.coordinator.members.max.bytes allows ("
-                            + memory.maxBytes() + " bytes).");
+            response = ConsumerHeartbeatResponse.failed(GroupError.outOfMemory(memory.maxBytes()));
         }
         if (!response.error().isNone()) {
             groupTimers.resetMetadataCheck();
@@ -173,7 +162,7 @@ final class ConsumerGroups {
             upgradeToConsumer(classic, draft, decisionBuilder);
         }
         draft.commitTo(decisionBuilder);
-        wakeUpBy(request.groupId(), groupTimers.nextDeadlineOf(response.memberId()));
+        timers.wakeUpBy(request.groupId(), groupTimers.nextDeadlineOf(response.memberId()));
         return response;
     }
 
@@ -213,7 +202,7 @@ final class ConsumerGroups {
         classic.failWaitingRequests(ErrorCode.REBALANCE_IN_PROGRESS, decisionBuilder);
         classicGroups.remove(classic.groupId());
         classic.release();
-        ConsumerTimers groupTimers = timersOf(classic.groupId());
+        ConsumerTimers groupTimers = timers.of(classic.groupId());
         for (ConsumerMember member : draft.group().members()) {
             MemberSubscription.Classic classicProtocol = member.subscription().classic();
             if (classicProtocol != null) {
@@ -221,7 +210,7 @@ final class ConsumerGroups {
                         member.memberId(), decisionBuilder.nowMs() + classicProtocol.sessionTimeoutMs());
             }
         }
-        schedule(classic.groupId());
+        timers.schedule(classic.groupId());
     }
 
     private ConsumerHeartbeatResponse leave(
@@ -263,7 +252,7 @@ final class ConsumerGroups {
     private void remove(
             ConsumerGroup group, List<List<ConsumerMember>> rounds, String reason, DecisionBuilder decisionBuilder) {
         GroupDraft draft = new GroupDraft(group);
-        ConsumerTimers groupTimers = timersOf(group.groupId());
+        ConsumerTimers groupTimers = timers.of(group.groupId());
         ClusterImage image = images.get();
         for (List<ConsumerMember> leaving : rounds) {
             for (ConsumerMember member : leaving) {
@@ -319,7 +308,7 @@ final class ConsumerGroups {
         ClusterImage image = images.get();
         GroupDraft draft = new GroupDraft(group);
         ConsumerMember former = group.staticMember(request.groupInstanceId());
-        ConsumerTimers groupTimers = timersOf(group.groupId());
+        ConsumerTimers groupTimers = timers.of(group.groupId());
         JoinResponse response = classicProtocolAdapter.join(
                 draft, request, heartbeat::newMemberId, groupTimers, image, decisionBuilder.now());
         if (response.error().isNone() && draft.sizeBytes() > maxDecisionBytes) {
@@ -339,26 +328,21 @@ final class ConsumerGroups {
             }
         }
         draft.commitTo(decisionBuilder);
-        wakeUpBy(group.groupId(), groupTimers.nextDeadlineOf(response.memberId()));
+        timers.wakeUpBy(group.groupId(), groupTimers.nextDeadlineOf(response.memberId()));
         return response;
-    }
-
-    /** Deletes the records of an empty group, so that a classic group can replace it. */
-    static void deleteEmpty(ConsumerGroup group, DecisionBuilder decisionBuilder) {
-        ConsumerGroupRecords.groupTombstones(group).forEach(decisionBuilder::append);
     }
 
     SyncResponse sync(ConsumerGroup group, SyncRequest request, DecisionBuilder decisionBuilder) {
         SyncResponse response = classicProtocolAdapter.sync(
-                group, request, timersOf(group.groupId()), images.get(), decisionBuilder.now());
-        schedule(group.groupId());
+                group, request, timers.of(group.groupId()), images.get(), decisionBuilder.now());
+        timers.schedule(group.groupId());
         return response;
     }
 
     ErrorCode heartbeat(ConsumerGroup group, HeartbeatRequest request, DecisionBuilder decisionBuilder) {
-        ConsumerTimers groupTimers = timersOf(group.groupId());
+        ConsumerTimers groupTimers = timers.of(group.groupId());
         ErrorCode error = classicProtocolAdapter.heartbeat(group, request, groupTimers, decisionBuilder.now());
-        wakeUpBy(group.groupId(), groupTimers.nextDeadlineOf(request.memberId()));
+        timers.wakeUpBy(group.groupId(), groupTimers.nextDeadlineOf(request.memberId()));
         return error;
     }
 
@@ -373,18 +357,6 @@ final class ConsumerGroups {
 
     // ---- timers
 
-    private void schedule(String groupId) {
-        wakeUpBy(groupId, timersOf(groupId).nextDeadlineMs());
-    }
-
-    private void wakeUpBy(String groupId, long deadlineMs) {
-        ConsumerTimers groupTimers = timersOf(groupId);
-        if (deadlineMs < groupTimers.wakeUpMs) {
-            groupTimers.wakeUpMs = deadlineMs;
-            wakeUps.add(new WakeUp(deadlineMs, groupId));
-        }
-    }
-
     private void removeTimersIfUnknown(String groupId) {
         if (store.consumerGroup(groupId) == null) {
             timers.remove(groupId);
@@ -392,29 +364,21 @@ final class ConsumerGroups {
     }
 
     long nextDeadlineMs() {
-        WakeUp first = wakeUps.peek();
-        return first == null ? Long.MAX_VALUE : first.atMs();
+        return timers.nextDeadlineMs();
     }
 
     /** Handles the expired timers of up to {@code maxGroups} groups. */
     void onTime(int maxGroups, DecisionBuilder decisionBuilder) {
-        for (int i = 0; i < maxGroups; i++) {
-            WakeUp first = wakeUps.peek();
-            if (first == null || first.atMs() > decisionBuilder.nowMs()) {
-                return;
-            }
-            wakeUps.poll();
-            wakeUp(first, decisionBuilder);
-        }
+        timers.onTime(decisionBuilder.nowMs(), maxGroups, groupId -> wakeUp(groupId, decisionBuilder));
     }
 
-    private void wakeUp(WakeUp due, DecisionBuilder decisionBuilder) {
-        ConsumerTimers groupTimers = timers.get(due.groupId());
-        ConsumerGroup group = store.consumerGroup(due.groupId());
-        if (groupTimers == null || group == null || groupTimers.wakeUpMs != due.atMs()) {
+    private void wakeUp(String groupId, DecisionBuilder decisionBuilder) {
+        ConsumerGroup group = store.consumerGroup(groupId);
+        if (group == null) {
+            timers.remove(groupId);
             return;
         }
-        groupTimers.wakeUpMs = ClassicMember.NEVER;
+        ConsumerTimers groupTimers = timers.of(groupId);
         List<List<ConsumerMember>> leaving = new ArrayList<>();
         String reason = "";
         for (Expired expired : groupTimers.expired(group, decisionBuilder.nowMs())) {
@@ -427,9 +391,6 @@ final class ConsumerGroups {
         }
         if (!leaving.isEmpty()) {
             remove(group, leaving, reason, decisionBuilder);
-        }
-        if (timers.containsKey(due.groupId())) {
-            schedule(due.groupId());
         }
     }
 }

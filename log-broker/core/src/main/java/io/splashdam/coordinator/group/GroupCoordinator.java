@@ -34,6 +34,10 @@ import io.splashdam.coordinator.group.offset.DeleteOffsetsResponse;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.coordinator.group.streams.StreamsGroupDescription;
+import io.splashdam.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.coordinator.group.streams.StreamsHeartbeatResponse;
+import io.splashdam.coordinator.group.streams.StreamsRequestCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -269,6 +273,19 @@ public final class GroupCoordinator implements AutoCloseable {
         return isOverlong;
     }
 
+    /** Handles StreamsGroupHeartbeat (KIP-1071). The caller must create the missing topics of the response. */
+    public CompletionStage<StreamsHeartbeatResponse> streamsHeartbeat(StreamsHeartbeatRequest request) {
+        GroupError groupError = StreamsRequestCheck.check(request);
+        if (groupError != null) {
+            return refused(StreamsHeartbeatResponse.failed(groupError));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.streamsHeartbeat(request, pendingRequest, now),
+                error -> StreamsHeartbeatResponse.failed(error, null));
+    }
+
     /** Handles Heartbeat. */
     public CompletionStage<ErrorCode> heartbeat(HeartbeatRequest request) {
         if (request.groupId().isEmpty()) {
@@ -430,11 +447,27 @@ public final class GroupCoordinator implements AutoCloseable {
         return all(parts);
     }
 
+    /** Handles StreamsGroupDescribe. Returns one description for each group, in the order of the request. */
+    public CompletionStage<List<StreamsGroupDescription>> describeStreamsGroups(List<String> groupIds) {
+        List<CompletionStage<StreamsGroupDescription>> parts = new ArrayList<>(groupIds.size());
+        for (String groupId : groupIds) {
+            parts.add(
+                    groupId.isEmpty()
+                            ? refused(StreamsGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId))
+                            : runtime.submit(
+                                    partitionFor(groupId),
+                                    RequestSize.BASE_BYTES,
+                                    (shard, pendingRequest, now) -> shard.describeStreams(groupId, pendingRequest),
+                                    error -> StreamsGroupDescription.failed(error, null, groupId)));
+        }
+        return all(parts);
+    }
+
     /**
      * Handles ListGroups. Returns the groups sorted by id.
      *
      * @param states names of states, in upper or lower case; empty for all
-     * @param types {@code classic} or {@code consumer}, in upper or lower case; empty for all
+     * @param types {@code classic}, {@code consumer} or {@code streams}, in upper or lower case; empty for all
      */
     public CompletionStage<ListGroupsResponse> listGroups(Set<String> states, Set<String> types) {
         List<CompletionStage<ListGroupsResponse>> parts = runtime.submitToAll(
@@ -459,7 +492,7 @@ public final class GroupCoordinator implements AutoCloseable {
         for (ListGroupsResponse response : responses) {
             error = error.isNone() ? response.error() : error;
             for (ListedGroup group : response.groups()) {
-                String state = group.state().toLowerCase(Locale.ROOT);
+                String state = group.stateInFilter();
                 if ((states.isEmpty() || states.contains(state)) && (types.isEmpty() || types.contains(group.type()))) {
                     groups.add(group);
                 }

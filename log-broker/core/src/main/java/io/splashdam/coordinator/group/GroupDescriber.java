@@ -10,6 +10,8 @@ import io.splashdam.coordinator.group.consumer.ConsumerGroup;
 import io.splashdam.coordinator.group.consumer.ConsumerMember;
 import io.splashdam.coordinator.group.consumer.MemberSubscription;
 import io.splashdam.coordinator.group.consumer.OwnedPartitions;
+import io.splashdam.coordinator.group.offset.GroupStore;
+import io.splashdam.coordinator.group.streams.StreamsGroup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +70,7 @@ final class GroupDescriber {
                 assignment);
     }
 
-    /** Returns the response of DescribeGroups for a group with the consumer protocol. */
+    /** Returns the response of DescribeGroups for a group with another protocol. */
     static GroupDescription notClassic(String groupId) {
         return GroupDescription.failed(
                 ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a classic group.", groupId);
@@ -78,14 +80,14 @@ final class GroupDescriber {
      * Describes a group for ConsumerGroupDescribe.
      *
      * @param group null if no group with the consumer protocol has this id
-     * @param isClassic whether a group with the classic protocol has this id
+     * @param exists whether a group with any protocol has this id
      */
     static ConsumerGroupDescription describe(
-            @Nullable ConsumerGroup group, String groupId, boolean isClassic, String defaultAssignor) {
+            @Nullable ConsumerGroup group, String groupId, boolean exists, String defaultAssignor) {
         if (group == null) {
             return ConsumerGroupDescription.failed(
                     ErrorCode.GROUP_ID_NOT_FOUND,
-                    "Group " + groupId + (isClassic ? " is not a consumer group." : " not found."),
+                    "Group " + groupId + (exists ? " is not a consumer group." : " not found."),
                     groupId);
         }
         List<ConsumerGroupDescription.DescribedMember> members = new ArrayList<>(group.size());
@@ -127,14 +129,18 @@ final class GroupDescriber {
                 member.usesClassicProtocol());
     }
 
-    static ListGroupsResponse list(Collection<ClassicGroup> groups, Collection<ConsumerGroup> consumerGroups) {
+    static ListGroupsResponse list(Collection<ClassicGroup> groups, GroupStore store) {
         List<ListedGroup> listed = new ArrayList<>(groups.size());
-        for (ConsumerGroup group : consumerGroups) {
+        for (ConsumerGroup group : store.consumerGroups()) {
             listed.add(new ListedGroup(
                     group.groupId(),
                     ClassicGroup.CONSUMER_PROTOCOL_TYPE,
                     group.state().kafkaName(),
                     ListedGroup.CONSUMER));
+        }
+        for (StreamsGroup group : store.streamsGroups()) {
+            listed.add(new ListedGroup(
+                    group.groupId(), ListedGroup.STREAMS, group.state().kafkaName(), ListedGroup.STREAMS));
         }
         for (ClassicGroup group : groups) {
             listed.add(new ListedGroup(

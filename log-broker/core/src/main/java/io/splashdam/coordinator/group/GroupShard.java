@@ -32,6 +32,7 @@ import io.splashdam.coordinator.group.classic.SyncResponse;
 import io.splashdam.coordinator.group.consumer.ConsumerGroup;
 import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatRequest;
 import io.splashdam.coordinator.group.consumer.ConsumerHeartbeatResponse;
+import io.splashdam.coordinator.group.consumer.EpochGroup;
 import io.splashdam.coordinator.group.offset.CommitRequest;
 import io.splashdam.coordinator.group.offset.CommitResponse;
 import io.splashdam.coordinator.group.offset.DeleteOffsetsResponse;
@@ -44,6 +45,9 @@ import io.splashdam.coordinator.group.offset.OffsetCommitRecords;
 import io.splashdam.coordinator.group.offset.OffsetCommitter;
 import io.splashdam.coordinator.group.offset.OffsetExpiry;
 import io.splashdam.coordinator.group.offset.OffsetReader;
+import io.splashdam.coordinator.group.streams.StreamsGroupDescription;
+import io.splashdam.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.coordinator.group.streams.StreamsHeartbeatResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -75,6 +79,7 @@ public final class GroupShard implements CoordinatorShard {
     private final OffsetCommitter offsetCommitter;
     private final OffsetExpiry expiry;
     private final ConsumerGroups consumers;
+    private final StreamsGroups streams;
 
     private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
 
@@ -107,6 +112,8 @@ public final class GroupShard implements CoordinatorShard {
         this.expiry = new OffsetExpiry(config, listener);
         this.consumers = new ConsumerGroups(
                 config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory);
+        this.streams =
+                new StreamsGroups(config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory);
     }
 
     // ---- the log
@@ -117,7 +124,7 @@ public final class GroupShard implements CoordinatorShard {
         if (groupId == null) {
             return;
         }
-        if (store.consumerGroup(groupId) != null) {
+        if (store.epochGroup(groupId) != null) {
             removeIfUnused(groupId);
         } else if (store.contains(groupId)) {
             groups.computeIfAbsent(groupId, this::newGroup);
@@ -129,7 +136,7 @@ public final class GroupShard implements CoordinatorShard {
     @Override
     public void replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
         String groupId = store.replayPending(record, producerId, epoch, now);
-        if (groupId != null && store.consumerGroup(groupId) == null) {
+        if (groupId != null && store.epochGroup(groupId) == null) {
             groups.computeIfAbsent(groupId, this::newGroup);
         }
     }
@@ -165,6 +172,7 @@ public final class GroupShard implements CoordinatorShard {
             schedule(group);
         }
         consumers.onLoaded(now);
+        streams.onLoaded(now);
         expiry.start(now);
         if (images.get().isCluster()) {
             DeletedTopics.deleteMissedOffsets(store, images.get(), decisionBuilder);
@@ -174,7 +182,7 @@ public final class GroupShard implements CoordinatorShard {
 
     private void removeIfUnused(String groupId) {
         ClassicGroup group = groups.get(groupId);
-        boolean isOther = store.consumerGroup(groupId) != null;
+        boolean isOther = store.epochGroup(groupId) != null;
         if (group != null && group.isUnused() && (isOther || !store.contains(groupId))) {
             groups.remove(groupId);
         }
@@ -191,13 +199,25 @@ public final class GroupShard implements CoordinatorShard {
         return decisionBuilder.decision();
     }
 
+    Decision streamsHeartbeat(
+            StreamsHeartbeatRequest request,
+            PendingRequest<StreamsHeartbeatResponse> pendingRequest,
+            ClockReading now) {
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(pendingRequest, streams.heartbeat(request, decisionBuilder));
+        return decisionBuilder.decision();
+    }
+
     Decision join(JoinRequest request, PendingRequest<JoinResponse> pendingRequest, ClockReading now) {
-        ConsumerGroup other = store.consumerGroup(request.groupId());
+        EpochGroup other = store.epochGroup(request.groupId());
         ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
         ErrorCode error = classicJoin.check(request);
         if (error.isNone() && other != null && !other.isEmpty()) {
+            if (!(other instanceof ConsumerGroup consumerGroup)) {
+                return Decision.respond(pendingRequest, JoinResponse.failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ""));
+            }
             DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-            decisionBuilder.respond(pendingRequest, consumers.join(other, request, decisionBuilder));
+            decisionBuilder.respond(pendingRequest, consumers.join(consumerGroup, request, decisionBuilder));
             return decisionBuilder.decision();
         }
         if (error.isNone() && group == null && !request.memberId().isEmpty()) {
@@ -209,7 +229,7 @@ public final class GroupShard implements CoordinatorShard {
         ClassicGroup joined = group == null ? groups.computeIfAbsent(request.groupId(), this::newGroup) : group;
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         if (other != null) {
-            ConsumerGroups.deleteEmpty(other, decisionBuilder);
+            other.tombstones().forEach(decisionBuilder::append);
         }
         classicJoin.join(joined, request, pendingRequest, decisionBuilder);
         return decided(joined, decisionBuilder);
@@ -280,7 +300,7 @@ public final class GroupShard implements CoordinatorShard {
     // ---- offsets
 
     Decision commit(CommitRequest request, PendingRequest<CommitResponse> pendingRequest, ClockReading now) {
-        ConsumerGroup other = store.consumerGroup(request.groupId());
+        EpochGroup other = store.epochGroup(request.groupId());
         ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         decisionBuilder.respond(
@@ -304,7 +324,7 @@ public final class GroupShard implements CoordinatorShard {
             TransactionWrite transaction,
             PendingRequest<CommitResponse> pendingRequest,
             ClockReading now) {
-        ConsumerGroup other = store.consumerGroup(request.groupId());
+        EpochGroup other = store.epochGroup(request.groupId());
         ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         decisionBuilder.respond(
@@ -344,7 +364,7 @@ public final class GroupShard implements CoordinatorShard {
             List<OffsetKey> partitions,
             PendingRequest<DeleteOffsetsResponse> pendingRequest,
             ClockReading now) {
-        ConsumerGroup other = store.consumerGroup(groupId);
+        EpochGroup other = store.epochGroup(groupId);
         ClassicGroup group = other == null ? groups.get(groupId) : null;
         if (group == null && other == null) {
             return Decision.respond(pendingRequest, new DeleteOffsetsResponse(ErrorCode.GROUP_ID_NOT_FOUND, List.of()));
@@ -378,7 +398,7 @@ public final class GroupShard implements CoordinatorShard {
     // ---- administration
 
     Decision delete(String groupId, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
-        ConsumerGroup other = store.consumerGroup(groupId);
+        EpochGroup other = store.epochGroup(groupId);
         ClassicGroup group = other == null ? groups.get(groupId) : null;
         if (group == null && other == null) {
             return Decision.respond(pendingRequest, ErrorCode.GROUP_ID_NOT_FOUND);
@@ -393,7 +413,7 @@ public final class GroupShard implements CoordinatorShard {
                         .forEach(partition ->
                                 decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, topic, partition))));
         if (other != null) {
-            ConsumerGroups.deleteEmpty(other, decisionBuilder);
+            other.tombstones().forEach(decisionBuilder::append);
         } else if (store.group(groupId) != null) {
             decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
         }
@@ -404,7 +424,7 @@ public final class GroupShard implements CoordinatorShard {
     Decision describe(String groupId, PendingRequest<GroupDescription> pendingRequest) {
         return Decision.respond(
                 pendingRequest,
-                store.consumerGroup(groupId) == null
+                store.epochGroup(groupId) == null
                         ? GroupDescriber.describe(groups.get(groupId), groupId)
                         : GroupDescriber.notClassic(groupId));
     }
@@ -413,12 +433,19 @@ public final class GroupShard implements CoordinatorShard {
             String groupId, String defaultAssignor, PendingRequest<ConsumerGroupDescription> pendingRequest) {
         return Decision.respond(
                 pendingRequest,
-                GroupDescriber.describe(
-                        store.consumerGroup(groupId), groupId, groups.containsKey(groupId), defaultAssignor));
+                GroupDescriber.describe(store.consumerGroup(groupId), groupId, exists(groupId), defaultAssignor));
+    }
+
+    Decision describeStreams(String groupId, PendingRequest<StreamsGroupDescription> pendingRequest) {
+        return Decision.respond(pendingRequest, streams.describe(groupId));
+    }
+
+    private boolean exists(String groupId) {
+        return groups.containsKey(groupId) || store.epochGroup(groupId) != null;
     }
 
     Decision list(PendingRequest<ListGroupsResponse> pendingRequest) {
-        return Decision.respond(pendingRequest, GroupDescriber.list(groups.values(), store.consumerGroups()));
+        return Decision.respond(pendingRequest, GroupDescriber.list(groups.values(), store));
     }
 
     // ---- timers
@@ -439,7 +466,7 @@ public final class GroupShard implements CoordinatorShard {
     public long nextDeadlineMs() {
         WakeUp first = wakeUps.peek();
         long nextMs = Math.min(first == null ? Long.MAX_VALUE : first.atMs(), expiry.nextCheckMs());
-        return Math.min(nextMs, consumers.nextDeadlineMs());
+        return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
     }
 
     @Override
@@ -454,6 +481,7 @@ public final class GroupShard implements CoordinatorShard {
             wakeUp(first, decisionBuilder);
         }
         consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
+        streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         if (expiry.nextCheckMs() <= now.nowMs()) {
             expiry.check(groups, store, decisionBuilder);
         }

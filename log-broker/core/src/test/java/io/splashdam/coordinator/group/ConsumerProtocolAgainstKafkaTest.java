@@ -123,7 +123,8 @@ class ConsumerProtocolAgainstKafkaTest {
                     base.offsetsRetentionCheckIntervalMs(),
                     base.offsetsTopicPartitions(),
                     base.offsetsTopicSegmentBytes(),
-                    consumer);
+                    consumer,
+                    base.streams());
             ours = new GroupShard(
                     config,
                     1_000_000,

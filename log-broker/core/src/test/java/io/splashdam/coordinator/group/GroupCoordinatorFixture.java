@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ConsumerGroupConfig;
 import io.splashdam.config.GroupConfig;
 import io.splashdam.coordinator.AppendOutcome;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -136,7 +138,8 @@ public final class GroupCoordinatorFixture {
                 600_000,
                 1,
                 1 << 20,
-                consumerConfig());
+                consumerConfig(),
+                BrokerConfig.of(Map.of()).group().streams());
     }
 
     static ConsumerGroupConfig consumerConfig() {

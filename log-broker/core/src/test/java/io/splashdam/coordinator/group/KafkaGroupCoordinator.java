@@ -29,6 +29,8 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.metrics.Metrics;
@@ -49,6 +51,7 @@ import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
 import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorMetrics;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
+import org.apache.kafka.coordinator.group.streams.StreamsGroupHeartbeatResult;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +76,15 @@ final class KafkaGroupCoordinator {
     }
 
     KafkaGroupCoordinator(Map<String, Object> settings, long nowMs, ClusterImage topics) {
+        this(settings, nowMs, topics, List.of());
+    }
+
+    /** Creates a coordinator that has loaded a log. */
+    KafkaGroupCoordinator(
+            Map<String, Object> settings,
+            long nowMs,
+            ClusterImage topics,
+            List<io.splashdam.coordinator.CoordinatorRecord> log) {
         this.nowMs = nowMs;
         GroupCoordinatorConfig config = GroupCoordinatorConfig.fromProps(settings);
         GroupConfigManager configs = new GroupConfigManager(config, ShareGroupConfig.fromProps(Map.of()));
@@ -87,8 +99,25 @@ final class KafkaGroupCoordinator {
         builder.withSnapshotRegistry(snapshots);
         builder.withAuthorizerPlugin(Optional.empty());
         shard = builder.build();
+        for (var record : log) {
+            ByteBuffer value = record.value() == null ? null : ByteBuffer.wrap(record.value());
+            CoordinatorRecord read = serde.deserialize(ByteBuffer.wrap(record.key()), value);
+            written.add(read);
+            shard.replay(offset++, -1L, (short) -1, read);
+        }
         shard.onLoaded(new Topics(topics));
         groups = groupsOf(shard);
+    }
+
+    /** Tells the coordinator that any of these topics may have changed. */
+    void updateTopics(ClusterImage image) {
+        Topics topics = new Topics(image);
+        var delta = (CoordinatorMetadataDelta) Proxy.newProxyInstance(
+                KafkaGroupCoordinator.class.getClassLoader(),
+                new Class<?>[] {CoordinatorMetadataDelta.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("changedTopicIds") ? topics.topicIds() : Set.of());
+        groups.onMetadataUpdate(delta, topics);
     }
 
     /** Adapts our cluster metadata for Kafka's coordinator. */
@@ -179,12 +208,7 @@ final class KafkaGroupCoordinator {
     }
 
     private static void load(List<io.splashdam.coordinator.CoordinatorRecord> log) {
-        KafkaGroupCoordinator kafka = new KafkaGroupCoordinator(Map.of(), 0);
-        for (var record : log) {
-            ByteBuffer value = record.value() == null ? null : ByteBuffer.wrap(record.value());
-            kafka.shard.replay(
-                    kafka.offset++, -1L, (short) -1, kafka.serde.deserialize(ByteBuffer.wrap(record.key()), value));
-        }
+        new KafkaGroupCoordinator(Map.of(), 0, ClusterImage.empty("cluster", 1), log);
     }
 
     /** Returns the last record of each key, in the order of the log. */
@@ -234,6 +258,21 @@ final class KafkaGroupCoordinator {
                     .setErrorCode(Errors.forException(e).code())
                     .setErrorMessage(e.getMessage());
         }
+    }
+
+    /** Sends a heartbeat of the streams protocol. Returns an exception as a response with an error. */
+    StreamsGroupHeartbeatResult heartbeat(StreamsGroupHeartbeatRequestData request) {
+        try {
+            return commit(shard.streamsGroupHeartbeat(context(1), request));
+        } catch (RuntimeException e) {
+            return StreamsGroupHeartbeatResult.forError(new StreamsGroupHeartbeatResponseData()
+                    .setErrorCode(Errors.forException(e).code())
+                    .setErrorMessage(e.getMessage()));
+        }
+    }
+
+    String streamsState(String groupId) {
+        return groups.group(groupId).stateAsString();
     }
 
     /** Returns the error of the request, or of its only member. */

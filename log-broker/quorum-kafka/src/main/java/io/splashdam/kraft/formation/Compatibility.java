@@ -50,7 +50,7 @@ public final class Compatibility {
         for (BrokerRegistration broker : brokers) {
             checkListeners(broker, listener, config);
         }
-        if (FeatureLevels.allowsOtherGroups(image.features().finalizedVersions())) {
+        if (FeatureLevels.allowsShareGroups(image.features().finalizedVersions())) {
             for (BrokerRegistration broker : brokers) {
                 checkGroups(broker.node(listener).orElseThrow(), listener, toBrokers);
             }
@@ -96,9 +96,9 @@ public final class Compatibility {
         }
     }
 
-    /** Kafka enables these groups by default, so only the brokers can tell whether they are in use. */
+    /** Kafka enables share groups by default, so only the brokers can tell whether they are in use. */
     private static void checkGroups(Node broker, String listener, ClientSecurity security) throws IOException {
-        var request = new ListGroupsRequestData().setTypesFilter(List.of("share", "streams"));
+        var request = new ListGroupsRequestData().setTypesFilter(List.of("share"));
         var address = new Endpoint(listener, broker.host(), broker.port());
         ListGroupsResponseData response;
         try (var connection = new BlockingConnection(address, security)) {

@@ -8,34 +8,32 @@ import io.splashdam.shaded.kafka.server.common.Feature;
 import io.splashdam.shaded.kafka.server.common.KRaftVersion;
 import io.splashdam.shaded.kafka.server.common.MetadataVersion;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Defines the levels of Kafka's features (KIP-584) that nodes support, and those of a new cluster. */
 public final class FeatureLevels {
-    private static final Set<String> OTHER_GROUPS =
-            Set.of(Feature.SHARE_VERSION.featureName(), Feature.STREAMS_VERSION.featureName());
+    private static final String SHARE_GROUPS = Feature.SHARE_VERSION.featureName();
 
     private FeatureLevels() {}
 
     /**
-     * Returns the levels that a broker registers. They include share groups and streams groups, because Kafka enables both by
+     * Returns the levels that a broker registers. They include share groups, because Kafka enables them by
      * default and would reject the broker otherwise.
      */
     public static Map<String, VersionRange> ofBroker() {
         return new TreeMap<>(QuorumFeatures.defaultSupportedFeatureMap(false));
     }
 
-    /** Returns the levels that a controller accepts. Share groups and streams groups cannot be enabled. */
+    /** Returns the levels that a controller accepts. Share groups cannot be enabled. */
     public static Map<String, VersionRange> ofController() {
         Map<String, VersionRange> features = ofBroker();
-        features.keySet().removeAll(OTHER_GROUPS);
+        features.remove(SHARE_GROUPS);
         return features;
     }
 
-    /** Returns whether share groups or streams groups are enabled. */
-    public static boolean allowsOtherGroups(Map<String, Short> finalized) {
-        return OTHER_GROUPS.stream().anyMatch(name -> finalized.getOrDefault(name, (short) 0) > 0);
+    /** Returns whether share groups are enabled. */
+    public static boolean allowsShareGroups(Map<String, Short> finalized) {
+        return finalized.getOrDefault(SHARE_GROUPS, (short) 0) > 0;
     }
 
     /** Returns the first records of a new cluster. */
@@ -43,9 +41,14 @@ public final class FeatureLevels {
         return BootstrapMetadata.fromVersions(
                 MetadataVersion.latestProduction(),
                 Map.of(
-                        Feature.ELIGIBLE_LEADER_REPLICAS_VERSION.featureName(), (short) 1,
-                        Feature.TRANSACTION_VERSION.featureName(), (short) 2,
-                        Feature.GROUP_VERSION.featureName(), (short) 1),
+                        Feature.ELIGIBLE_LEADER_REPLICAS_VERSION.featureName(),
+                        (short) 1,
+                        Feature.TRANSACTION_VERSION.featureName(),
+                        (short) 2,
+                        Feature.GROUP_VERSION.featureName(),
+                        (short) 1,
+                        Feature.STREAMS_VERSION.featureName(),
+                        (short) 1),
                 "Splashdam");
     }
 

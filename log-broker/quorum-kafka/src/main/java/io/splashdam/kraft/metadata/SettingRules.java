@@ -3,7 +3,6 @@ package io.splashdam.kraft.metadata;
 import io.splashdam.config.BrokerConfig;
 import io.splashdam.config.ConfigChange;
 import io.splashdam.config.ConfigException;
-import io.splashdam.config.ConsumerGroupTimes;
 import io.splashdam.config.DynamicBrokerConfig;
 import io.splashdam.config.TopicConfig;
 import io.splashdam.shaded.kafka.common.config.ConfigResource;
@@ -60,7 +59,7 @@ public final class SettingRules implements ConfigurationValidator {
         new TreeMap<>(settings)
                 .forEach((name, value) -> changes.add(new ConfigChange(ConfigChange.Op.SET, name, value)));
         if (type == ConfigResource.Type.GROUP) {
-            return ConsumerGroupTimes.changed(config.group().consumer(), Map.of(), changes);
+            return config.group().changed(Map.of(), changes);
         }
         Map<String, String> canonical = config.alterDynamicSettings(Map.of(), changes);
         new DynamicBrokerConfig(config).preview(canonical, Map.of());

@@ -1,9 +1,11 @@
 package io.splashdam.coordinator.group.consumer;
 
+import io.splashdam.coordinator.CoordinatorRecord;
 import io.splashdam.coordinator.GroupMemory;
 import io.splashdam.coordinator.assignor.Assignment;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,15 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the thread that drives the runtime.
  */
-public final class ConsumerGroup {
-    /** The assignment epoch after the target assignment was deleted. */
-    static final int NO_EPOCH = -1;
-
-    /**
-     * The epoch of a new group. As in Kafka, it is 1, so that the epoch of a member without topics is greater than 0.
-     */
-    private static final int FIRST_EPOCH = 1;
-
+public final class ConsumerGroup implements EpochGroup {
     private final String groupId;
     private final SortedMap<String, ConsumerMember> members = new TreeMap<>();
     private final Map<String, String> memberIdsByInstance = new HashMap<>();
@@ -79,7 +73,7 @@ public final class ConsumerGroup {
 
     // ---- current state
 
-    /** Returns the group id. */
+    @Override
     public String groupId() {
         return groupId;
     }
@@ -165,12 +159,12 @@ public final class ConsumerGroup {
         return members.size();
     }
 
-    /** Returns whether the group has no members. */
+    @Override
     public boolean isEmpty() {
         return members.isEmpty();
     }
 
-    /** Returns the member with this id, or null if there is none. */
+    @Override
     @Nullable
     public ConsumerMember member(String memberId) {
         return members.get(memberId);
@@ -226,7 +220,7 @@ public final class ConsumerGroup {
         return topics;
     }
 
-    /** Returns whether any member subscribes to the topic. */
+    @Override
     public boolean isSubscribedTo(String topic) {
         for (ConsumerMember member : members.values()) {
             if (member.subscription().topicNames().contains(topic)) {
@@ -239,6 +233,21 @@ public final class ConsumerGroup {
             }
         }
         return false;
+    }
+
+    @Override
+    public @Nullable Integer ownedSince(String memberId, String topic, UUID topicId, int partition) {
+        ConsumerMember member = members.get(memberId);
+        if (member == null) {
+            return null;
+        }
+        Integer since = member.current().assigned().epoch(topicId, partition);
+        return since == null ? member.current().pendingRevocation().epoch(topicId, partition) : since;
+    }
+
+    @Override
+    public List<CoordinatorRecord> tombstones() {
+        return ConsumerGroupRecords.groupTombstones(this);
     }
 
     SortedSet<String> regexes() {

@@ -1,5 +1,13 @@
 package io.splashdam.coordinator.group.consumer;
 
+import static io.splashdam.coordinator.group.consumer.RecordParts.FIRST_TAG;
+import static io.splashdam.coordinator.group.consumer.RecordParts.epochWithTag;
+import static io.splashdam.coordinator.group.consumer.RecordParts.open;
+import static io.splashdam.coordinator.group.consumer.RecordParts.record;
+import static io.splashdam.coordinator.group.consumer.RecordParts.taggedInt64;
+import static io.splashdam.coordinator.group.consumer.RecordParts.tombstone;
+import static io.splashdam.coordinator.group.consumer.RecordParts.value;
+
 import io.splashdam.coordinator.CoordinatorRecord;
 import io.splashdam.coordinator.SchemaReader;
 import io.splashdam.coordinator.SchemaWriter;
@@ -37,8 +45,6 @@ public final class ConsumerGroupRecords {
     static final short TARGET_MEMBER = 7;
     static final short CURRENT = 8;
     static final short REGEX = 16;
-    private static final short VALUE_VERSION = 0;
-    private static final int FIRST_TAG = 0;
 
     private ConsumerGroupRecords() {}
 
@@ -49,26 +55,8 @@ public final class ConsumerGroupRecords {
 
     // ---- writing
 
-    private static CoordinatorRecord record(short type, String groupId, @Nullable String second, SchemaWriter value) {
-        return new CoordinatorRecord(key(type, groupId, second), value.toBytes());
-    }
-
-    private static byte[] key(short type, String groupId, @Nullable String second) {
-        SchemaWriter key = new SchemaWriter().int16(type).string(groupId);
-        return second == null ? key.toBytes() : key.string(second).toBytes();
-    }
-
-    private static SchemaWriter value() {
-        return new SchemaWriter().int16(VALUE_VERSION);
-    }
-
     static CoordinatorRecord group(String groupId, int epoch, long metadataHash) {
-        SchemaWriter value = value().int32(epoch);
-        return record(
-                GROUP,
-                groupId,
-                null,
-                metadataHash == 0 ? value.noTags() : value.tag(FIRST_TAG, new SchemaWriter().int64(metadataHash)));
+        return record(GROUP, groupId, null, epochWithTag(epoch, metadataHash));
     }
 
     static CoordinatorRecord member(String groupId, String memberId, MemberSubscription member) {
@@ -101,12 +89,7 @@ public final class ConsumerGroupRecords {
 
     /** Returns the record that stores the epoch of the target assignment. A timestamp of 0 is omitted. */
     public static CoordinatorRecord target(String groupId, int assignmentEpoch, long timestampMs) {
-        SchemaWriter value = value().int32(assignmentEpoch);
-        return record(
-                TARGET,
-                groupId,
-                null,
-                timestampMs == 0 ? value.noTags() : value.tag(FIRST_TAG, new SchemaWriter().int64(timestampMs)));
+        return record(TARGET, groupId, null, epochWithTag(assignmentEpoch, timestampMs));
     }
 
     static CoordinatorRecord targetMember(String groupId, String memberId, Assignment target) {
@@ -151,11 +134,11 @@ public final class ConsumerGroupRecords {
     }
 
     static CoordinatorRecord regexTombstone(String groupId, String regex) {
-        return CoordinatorRecord.tombstone(key(REGEX, groupId, regex));
+        return tombstone(REGEX, groupId, regex);
     }
 
     static CoordinatorRecord partitionMetadataTombstone(String groupId) {
-        return CoordinatorRecord.tombstone(key(PARTITION_METADATA, groupId, null));
+        return tombstone(PARTITION_METADATA, groupId, null);
     }
 
     /**
@@ -164,9 +147,9 @@ public final class ConsumerGroupRecords {
      */
     public static List<CoordinatorRecord> memberTombstones(String groupId, String memberId) {
         return List.of(
-                CoordinatorRecord.tombstone(key(CURRENT, groupId, memberId)),
-                CoordinatorRecord.tombstone(key(TARGET_MEMBER, groupId, memberId)),
-                CoordinatorRecord.tombstone(key(MEMBER, groupId, memberId)));
+                tombstone(CURRENT, groupId, memberId),
+                tombstone(TARGET_MEMBER, groupId, memberId),
+                tombstone(MEMBER, groupId, memberId));
     }
 
     /** Returns the tombstones that delete a whole group. */
@@ -174,18 +157,16 @@ public final class ConsumerGroupRecords {
         String groupId = group.groupId();
         List<CoordinatorRecord> records = new ArrayList<>();
         for (ConsumerMember member : group.members()) {
-            records.add(CoordinatorRecord.tombstone(key(CURRENT, groupId, member.memberId())));
+            records.add(tombstone(CURRENT, groupId, member.memberId()));
         }
-        group.targets()
-                .keySet()
-                .forEach(memberId -> records.add(CoordinatorRecord.tombstone(key(TARGET_MEMBER, groupId, memberId))));
-        records.add(CoordinatorRecord.tombstone(key(TARGET, groupId, null)));
+        group.targets().keySet().forEach(memberId -> records.add(tombstone(TARGET_MEMBER, groupId, memberId)));
+        records.add(tombstone(TARGET, groupId, null));
         for (ConsumerMember member : group.members()) {
-            records.add(CoordinatorRecord.tombstone(key(MEMBER, groupId, member.memberId())));
+            records.add(tombstone(MEMBER, groupId, member.memberId()));
         }
         group.resolvedRegexes().keySet().forEach(regex -> records.add(regexTombstone(groupId, regex)));
         records.add(partitionMetadataTombstone(groupId));
-        records.add(CoordinatorRecord.tombstone(key(GROUP, groupId, null)));
+        records.add(tombstone(GROUP, groupId, null));
         return records;
     }
 
@@ -232,22 +213,6 @@ public final class ConsumerGroupRecords {
             default ->
                 throw new IllegalArgumentException("Expected a record of a consumer group, but its type is " + type);
         }
-    }
-
-    private static SchemaReader open(byte[] value) {
-        SchemaReader in = new SchemaReader(value);
-        short version = in.int16();
-        if (version != VALUE_VERSION) {
-            throw new IllegalArgumentException("Expected a record of a consumer group in version 0, but it is "
-                    + version + ": written by a newer broker");
-        }
-        in.useFlexibleFormat();
-        return in;
-    }
-
-    private static long taggedInt64(SchemaReader in) {
-        SchemaReader field = in.tagged(FIRST_TAG);
-        return field == null ? 0 : field.int64();
     }
 
     private static MemberSubscription readMember(SchemaReader in) {

@@ -180,7 +180,7 @@ public final class ConsumerHeartbeat {
 
     /** Checks that the instance id belongs to this member id. Returns null if it does. */
     static @Nullable public GroupError checkInstance(
-            @Nullable ConsumerMember current, @Nullable String instanceId, String memberId) {
+            EpochGroup.@Nullable Member current, @Nullable String instanceId, String memberId) {
         if (current == null) {
             return new GroupError(ErrorCode.UNKNOWN_MEMBER_ID, "Instance id " + instanceId + " is unknown.");
         }
@@ -216,7 +216,7 @@ public final class ConsumerHeartbeat {
     }
 
     /** Returns the error {@code UNKNOWN_MEMBER_ID} with a message that names the member and the group. */
-    public static GroupError unknownMember(ConsumerGroup group, String memberId) {
+    public static GroupError unknownMember(EpochGroup group, String memberId) {
         return new GroupError(
                 ErrorCode.UNKNOWN_MEMBER_ID,
                 "Member " + memberId + " is not a member of group " + group.groupId() + ".");
@@ -282,14 +282,11 @@ public final class ConsumerHeartbeat {
         timers.setSessionDeadline(member.memberId(), now.nowMs() + sessionTimeoutMs);
         timers.clearJoinDeadline(member.memberId());
         timers.clearSyncDeadline(member.memberId());
-        if (member.current().state() != MemberState.UNREVOKED_PARTITIONS) {
-            timers.clearRebalanceDeadline(member.memberId());
-        } else if (!timers.isRebalancing(member.memberId(), member.epoch())) {
-            timers.setRebalanceDeadline(
-                    member.memberId(),
-                    member.epoch(),
-                    now.nowMs() + member.subscription().rebalanceTimeoutMs());
-        }
+        timers.updateRebalanceDeadline(
+                member.memberId(),
+                member.epoch(),
+                member.current().state(),
+                now.nowMs() + member.subscription().rebalanceTimeoutMs());
     }
 
     /**

@@ -1,7 +1,8 @@
 package io.splashdam.coordinator.group.consumer;
 
 /** Represents a member of a group with the consumer protocol. Immutable. */
-public record ConsumerMember(String memberId, MemberSubscription subscription, CurrentAssignment current) {
+public record ConsumerMember(String memberId, MemberSubscription subscription, CurrentAssignment current)
+        implements EpochGroup.Member {
     static ConsumerMember joining(String memberId) {
         return new ConsumerMember(memberId, MemberSubscription.NONE, CurrentAssignment.JOINING);
     }
@@ -14,7 +15,7 @@ public record ConsumerMember(String memberId, MemberSubscription subscription, C
         return new ConsumerMember(memberId, subscription, newCurrent);
     }
 
-    /** Returns the member epoch. */
+    @Override
     public int epoch() {
         return current.epoch();
     }
@@ -24,6 +25,7 @@ public record ConsumerMember(String memberId, MemberSubscription subscription, C
     }
 
     /** Returns whether the member has joined with JoinGroup and uses the classic protocol. */
+    @Override
     public boolean usesClassicProtocol() {
         return subscription.classic() != null;
     }

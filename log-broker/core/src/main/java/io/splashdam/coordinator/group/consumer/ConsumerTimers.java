@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the state of a group with the consumer protocol that is not stored in the log: the deadlines of its members on
+ * Holds the state of a group with the consumer or streams protocol that is not stored in the log: the deadlines of its members on
  * the monotonic clock, and the metadata that the group was last checked against.
  *
  * <p>Owned by its {@code GroupShard}.
@@ -29,7 +29,7 @@ public final class ConsumerTimers {
     long resolveNotBeforeMs = Long.MIN_VALUE;
 
     /** When the shard checks this group next. Never later than the group's earliest deadline. */
-    public long wakeUpMs = ClassicMember.NEVER;
+    long wakeUpMs = ClassicMember.NEVER;
 
     /** The deadlines of one member. */
     private static final class Deadlines {
@@ -67,9 +67,21 @@ public final class ConsumerTimers {
         deadlines.rebalanceEpoch = epoch;
     }
 
-    boolean isRebalancing(String memberId, int epoch) {
+    private boolean isRebalancing(String memberId, int epoch) {
         Deadlines deadlines = of(memberId);
         return deadlines.rebalanceMs != ClassicMember.NEVER && deadlines.rebalanceEpoch == epoch;
+    }
+
+    /**
+     * Starts the rebalance timeout when a member has to revoke something in a new epoch, and stops it when the member has
+     * nothing to revoke.
+     */
+    public void updateRebalanceDeadline(String memberId, int epoch, MemberState state, long deadlineMs) {
+        if (state != MemberState.UNREVOKED_PARTITIONS) {
+            clearRebalanceDeadline(memberId);
+        } else if (!isRebalancing(memberId, epoch)) {
+            setRebalanceDeadline(memberId, epoch, deadlineMs);
+        }
     }
 
     void clearRebalanceDeadline(String memberId) {
@@ -121,11 +133,11 @@ public final class ConsumerTimers {
     public record Expired(String memberId, String reason) {}
 
     /** Returns the members whose deadlines have passed. Also removes the timers of former members. */
-    public List<Expired> expired(ConsumerGroup group, long nowMs) {
+    public List<Expired> expired(EpochGroup group, long nowMs) {
         members.keySet().removeIf(memberId -> group.member(memberId) == null);
         List<Expired> expired = new ArrayList<>();
         members.forEach((memberId, deadlines) -> {
-            ConsumerMember member = group.member(memberId);
+            EpochGroup.Member member = group.member(memberId);
             if (deadlines.rebalanceMs <= nowMs && member != null && member.epoch() != deadlines.rebalanceEpoch) {
                 deadlines.rebalanceMs = ClassicMember.NEVER;
             }

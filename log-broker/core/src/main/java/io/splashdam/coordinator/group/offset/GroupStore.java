@@ -8,6 +8,9 @@ import io.splashdam.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.coordinator.group.classic.StoredGroup;
 import io.splashdam.coordinator.group.consumer.ConsumerGroup;
 import io.splashdam.coordinator.group.consumer.ConsumerGroupRecords;
+import io.splashdam.coordinator.group.consumer.EpochGroup;
+import io.splashdam.coordinator.group.streams.StreamsGroup;
+import io.splashdam.coordinator.group.streams.StreamsGroupRecords;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupStore {
     private final Map<String, Stored> groups = new HashMap<>();
     private final Map<String, ConsumerGroup> consumerGroups = new HashMap<>();
+    private final Map<String, StreamsGroup> streamsGroups = new HashMap<>();
     private final Map<String, SortedMap<String, SortedMap<Integer, StoredOffset>>> offsets = new HashMap<>();
 
     /**
@@ -81,7 +85,24 @@ public final class GroupStore {
         if (ConsumerGroupRecords.isOneOf(version)) {
             return replayConsumerGroup(version, key, record.value());
         }
-        return null;
+        return StreamsGroupRecords.isOneOf(version) ? replayStreamsGroup(version, key, record.value()) : null;
+    }
+
+    private String replayStreamsGroup(short type, SchemaReader key, byte @Nullable [] value) {
+        String groupId = key.string();
+        StreamsGroup group =
+                value == null ? streamsGroups.get(groupId) : streamsGroups.computeIfAbsent(groupId, StreamsGroup::new);
+        if (group == null) {
+            return groupId;
+        }
+        memory.add(-group.sizeBytes());
+        if (StreamsGroupRecords.isGroupTombstone(type, value)) {
+            streamsGroups.remove(groupId);
+        } else {
+            StreamsGroupRecords.replay(type, key, value, group);
+            memory.add(group.sizeBytes());
+        }
+        return groupId;
     }
 
     private String replayConsumerGroup(short type, SchemaReader key, byte @Nullable [] value) {
@@ -214,7 +235,25 @@ public final class GroupStore {
         return consumerGroups.values();
     }
 
-    /** Returns the ids of all groups with committed offsets, for both protocols. */
+    /** Returns the group with this id if it uses the streams protocol, otherwise null. */
+    @Nullable
+    public StreamsGroup streamsGroup(String groupId) {
+        return streamsGroups.get(groupId);
+    }
+
+    /** Returns a live view of the groups that use the streams protocol. */
+    public Collection<StreamsGroup> streamsGroups() {
+        return streamsGroups.values();
+    }
+
+    /** Returns the group with this id if it uses the consumer or streams protocol, otherwise null. */
+    @Nullable
+    public EpochGroup epochGroup(String groupId) {
+        ConsumerGroup group = consumerGroups.get(groupId);
+        return group == null ? streamsGroups.get(groupId) : group;
+    }
+
+    /** Returns the ids of all groups with committed offsets, for all protocols. */
     public Set<String> groupsWithOffsets() {
         return offsets.keySet();
     }
@@ -237,6 +276,7 @@ public final class GroupStore {
         return groups.containsKey(groupId)
                 || offsets.containsKey(groupId)
                 || consumerGroups.containsKey(groupId)
+                || streamsGroups.containsKey(groupId)
                 || pending.hasGroup(groupId);
     }
 
@@ -245,6 +285,7 @@ public final class GroupStore {
         Map<String, Object> contents = new TreeMap<>();
         groups.forEach((groupId, stored) -> contents.put("group " + groupId, stored.group()));
         consumerGroups.forEach((groupId, group) -> contents.put("consumer group " + groupId, group.contents()));
+        streamsGroups.forEach((groupId, group) -> contents.put("streams group " + groupId, group.contents()));
         offsets.forEach((groupId, topics) ->
                 topics.forEach((topic, partitions) -> partitions.forEach((partition, stored) ->
                         contents.put("offset " + groupId + " " + topic + " " + partition, stored.offset()))));

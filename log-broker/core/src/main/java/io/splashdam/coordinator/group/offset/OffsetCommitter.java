@@ -9,8 +9,7 @@ import io.splashdam.coordinator.group.classic.ClassicGroup;
 import io.splashdam.coordinator.group.classic.ClassicGroupState;
 import io.splashdam.coordinator.group.classic.ClassicMember;
 import io.splashdam.coordinator.group.classic.ClassicRebalance;
-import io.splashdam.coordinator.group.consumer.ConsumerGroup;
-import io.splashdam.coordinator.group.consumer.ConsumerMember;
+import io.splashdam.coordinator.group.consumer.EpochGroup;
 import io.splashdam.coordinator.group.offset.CommitRequest.PartitionCommit;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * no members, clients without a generation can commit too.
  *
  * <p>This check fences members that were removed between their last poll and the commit. They receive UNKNOWN_MEMBER_ID
- * or ILLEGAL_GENERATION, or STALE_MEMBER_EPOCH in the consumer protocol, and nothing is written.
+ * or ILLEGAL_GENERATION, or STALE_MEMBER_EPOCH in the consumer or streams protocol, and nothing is written.
  */
 public final class OffsetCommitter {
     private final GroupConfig config;
@@ -49,8 +48,8 @@ public final class OffsetCommitter {
         return write(request, decisionBuilder);
     }
 
-    /** Validates a commit for a group with the consumer protocol, and adds its records to the decision. */
-    public CommitResponse commit(ConsumerGroup group, CommitRequest request, DecisionBuilder decisionBuilder) {
+    /** Validates a commit for a group with the consumer or streams protocol, and adds its records to the decision. */
+    public CommitResponse commit(EpochGroup group, CommitRequest request, DecisionBuilder decisionBuilder) {
         ErrorCode error = check(group, request);
         return error.isNone()
                 ? write(request, decisionBuilder)
@@ -63,31 +62,23 @@ public final class OffsetCommitter {
      * commit, because it has already processed these records.
      *
      * @param classic null if there is no classic group
-     * @param consumers null if there is no group with the consumer protocol
+     * @param consumers null if there is no group with the consumer or streams protocol
      */
     public CommitResponse commitInTransaction(
             @Nullable ClassicGroup classic,
-            @Nullable ConsumerGroup consumers,
+            @Nullable EpochGroup consumers,
             CommitRequest request,
             DecisionBuilder decisionBuilder) {
         boolean hasMember =
                 request.generation() >= 0 || !request.memberId().isEmpty() || request.groupInstanceId() != null;
         ErrorCode error = !hasMember
                 ? ErrorCode.NONE
-                : consumers != null ? checkNamed(consumers, request) : checkNamed(classic, request);
+                : consumers != null ? check(consumers, request) : checkNamed(classic, request);
         if (!error.isNone()) {
             return CommitResponse.failed(error, request.offsets().size());
         }
         renewSession(classic, request, decisionBuilder);
         return write(request, decisionBuilder);
-    }
-
-    private static ErrorCode checkNamed(ConsumerGroup group, CommitRequest request) {
-        ConsumerMember member = group.member(request.memberId());
-        if (member == null) {
-            return request.generation() < 0 && group.isEmpty() ? ErrorCode.NONE : ErrorCode.UNKNOWN_MEMBER_ID;
-        }
-        return request.generation() == member.epoch() ? ErrorCode.NONE : staleEpoch(member);
     }
 
     private static ErrorCode checkNamed(@Nullable ClassicGroup group, CommitRequest request) {
@@ -103,14 +94,14 @@ public final class OffsetCommitter {
     }
 
     /**
-     * Checks a commit for a group with the consumer protocol. A commit with an earlier epoch is valid if the member has
+     * Checks a commit for a group with the consumer or streams protocol. A commit with an earlier epoch is valid if the member has
      * owned the partitions since then. It was sent before the member received the new epoch.
      */
-    private static ErrorCode check(ConsumerGroup group, CommitRequest request) {
+    private static ErrorCode check(EpochGroup group, CommitRequest request) {
         if (request.generation() < 0 && group.isEmpty()) {
             return ErrorCode.NONE;
         }
-        ConsumerMember member = group.member(request.memberId());
+        EpochGroup.Member member = group.member(request.memberId());
         if (member == null) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
@@ -121,20 +112,17 @@ public final class OffsetCommitter {
             return ErrorCode.NONE;
         }
         boolean isStale = request.generation() > member.epoch()
-                || request.offsets().stream().anyMatch(each -> !wasOwnedIn(request.generation(), member, each));
+                || request.offsets().stream().anyMatch(each -> !wasOwned(group, request, each));
         return isStale ? staleEpoch(member) : ErrorCode.NONE;
     }
 
-    private static boolean wasOwnedIn(int epoch, ConsumerMember member, PartitionCommit commit) {
-        Integer since = member.current().assigned().epoch(commit.topicId(), commit.partition());
-        if (since == null) {
-            since = member.current().pendingRevocation().epoch(commit.topicId(), commit.partition());
-        }
-        return since != null && epoch >= since;
+    private static boolean wasOwned(EpochGroup group, CommitRequest request, PartitionCommit commit) {
+        Integer since = group.ownedSince(request.memberId(), commit.topic(), commit.topicId(), commit.partition());
+        return since != null && request.generation() >= since;
     }
 
     /** Returns the error for an old epoch in the protocol that the member uses. */
-    static ErrorCode staleEpoch(ConsumerMember member) {
+    static ErrorCode staleEpoch(EpochGroup.Member member) {
         return member.usesClassicProtocol() ? ErrorCode.ILLEGAL_GENERATION : ErrorCode.STALE_MEMBER_EPOCH;
     }
 

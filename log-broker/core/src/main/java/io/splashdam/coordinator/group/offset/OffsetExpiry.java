@@ -6,8 +6,7 @@ import io.splashdam.coordinator.DecisionBuilder;
 import io.splashdam.coordinator.GroupListener;
 import io.splashdam.coordinator.group.classic.ClassicGroup;
 import io.splashdam.coordinator.group.classic.GroupMetadataRecords;
-import io.splashdam.coordinator.group.consumer.ConsumerGroup;
-import io.splashdam.coordinator.group.consumer.ConsumerGroupRecords;
+import io.splashdam.coordinator.group.consumer.EpochGroup;
 import io.splashdam.coordinator.group.offset.GroupStore.StoredOffset;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -59,11 +58,12 @@ public final class OffsetExpiry {
         if (toCheck.isEmpty()) {
             toCheck.addAll(groups.keySet());
             store.consumerGroups().forEach(group -> toCheck.add(group.groupId()));
+            store.streamsGroups().forEach(group -> toCheck.add(group.groupId()));
         }
         int groupsLeft = MAX_GROUPS_PER_STEP;
         while (groupsLeft-- > 0 && decisionBuilder.recordCount() < MAX_TOMBSTONES_PER_STEP && !toCheck.isEmpty()) {
             String groupId = toCheck.remove();
-            ConsumerGroup consumers = store.consumerGroup(groupId);
+            EpochGroup consumers = store.epochGroup(groupId);
             ClassicGroup group = groups.get(groupId);
             if (consumers != null) {
                 check(consumers, store, decisionBuilder);
@@ -88,7 +88,7 @@ public final class OffsetExpiry {
         }
     }
 
-    private void check(ConsumerGroup group, GroupStore store, DecisionBuilder decisionBuilder) {
+    private void check(EpochGroup group, GroupStore store, DecisionBuilder decisionBuilder) {
         String groupId = group.groupId();
         int kept = expire(
                 groupId,
@@ -96,7 +96,7 @@ public final class OffsetExpiry {
                 decisionBuilder,
                 (topic, offset) -> retention.isExpired(group, topic, offset, decisionBuilder.now()));
         if (kept == 0 && group.isEmpty()) {
-            ConsumerGroupRecords.groupTombstones(group).forEach(decisionBuilder::append);
+            group.tombstones().forEach(decisionBuilder::append);
         }
     }
 

@@ -1,8 +1,7 @@
 package io.splashdam.coordinator.group.offset;
 
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.coordinator.group.consumer.ConsumerGroup;
-import io.splashdam.coordinator.group.consumer.ConsumerMember;
+import io.splashdam.coordinator.group.consumer.EpochGroup;
 import io.splashdam.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.coordinator.group.offset.FetchOffsetsResponse.FetchedOffset;
 import io.splashdam.coordinator.group.offset.GroupStore.StoredOffset;
@@ -20,7 +19,7 @@ public final class OffsetReader {
 
     /** Returns the offsets of the requested partitions, or of all partitions if the request's list is null. */
     public static FetchOffsetsResponse fetch(GroupStore store, FetchOffsetsRequest request) {
-        ErrorCode error = check(store.consumerGroup(request.groupId()), request);
+        ErrorCode error = check(store.epochGroup(request.groupId()), request);
         if (!error.isNone()) {
             return FetchOffsetsResponse.failed(error);
         }
@@ -33,12 +32,12 @@ public final class OffsetReader {
      * Checks the member id and epoch. A removed member must not start reading partitions that now belong to other
      * members.
      */
-    private static ErrorCode check(@Nullable ConsumerGroup group, FetchOffsetsRequest request) {
+    private static ErrorCode check(@Nullable EpochGroup group, FetchOffsetsRequest request) {
         String memberId = request.memberId();
         if (group == null || memberId == null && request.memberEpoch() < 0) {
             return ErrorCode.NONE;
         }
-        ConsumerMember member = memberId == null ? null : group.member(memberId);
+        EpochGroup.Member member = memberId == null ? null : group.member(memberId);
         if (member == null) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }

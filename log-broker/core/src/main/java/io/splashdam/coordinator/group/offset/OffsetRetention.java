@@ -5,7 +5,7 @@ import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.group.classic.ClassicGroup;
 import io.splashdam.coordinator.group.classic.ClassicGroupState;
 import io.splashdam.coordinator.group.classic.ConsumerSubscription;
-import io.splashdam.coordinator.group.consumer.ConsumerGroup;
+import io.splashdam.coordinator.group.consumer.EpochGroup;
 import io.splashdam.coordinator.group.offset.GroupStore.Stored;
 import io.splashdam.coordinator.group.offset.GroupStore.StoredOffset;
 
@@ -17,7 +17,7 @@ import io.splashdam.coordinator.group.offset.GroupStore.StoredOffset;
  * <ul>
  * <li>empty classic group: when the last member left, or at the commit if that is later;
  * <li>stable consumer group: at the commit, for topics that no member subscribes to;
- * <li>group with the consumer protocol, empty or not: at the commit, for topics that no member subscribes to;
+ * <li>group with the consumer or streams protocol, empty or not: at the commit, for topics that no member subscribes to;
  * <li>group that only has committed offsets: at the commit;
  * <li>group in a rebalance, or group of another protocol type with members: offsets do not expire.
  * </ul>
@@ -31,8 +31,8 @@ final class OffsetRetention {
         this.config = config;
     }
 
-    /** Returns whether an offset of a group with the consumer protocol has expired. */
-    boolean isExpired(ConsumerGroup group, String topic, StoredOffset offset, ClockReading now) {
+    /** Returns whether an offset of a group with the consumer or streams protocol has expired. */
+    boolean isExpired(EpochGroup group, String topic, StoredOffset offset, ClockReading now) {
         return !group.isSubscribedTo(topic) && now.nowMs() - offset.committedAtMs() >= lifetimeMs(offset.offset());
     }
 

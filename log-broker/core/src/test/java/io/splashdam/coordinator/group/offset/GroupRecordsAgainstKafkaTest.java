@@ -128,7 +128,7 @@ class GroupRecordsAgainstKafkaTest {
     void recordsOfUnknownTypesAreSkipped() {
         GroupStore store = new GroupStore();
         for (CoordinatorRecordType type : CoordinatorRecordType.values()) {
-            if (type.id() > 8 && type.id() != 16) {
+            if (type.id() > 8 && type.id() != 16 && !type.name().startsWith("STREAMS")) {
                 byte[] key = MessageUtil.toCoordinatorTypePrefixedBytes(type.newRecordKey());
                 assertThat(store.replay(new CoordinatorRecord(key, new byte[] {1, 2, 3}), new ClockReading(0, 0)))
                         .isNull();
