@@ -20,6 +20,7 @@ import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import java.util.List;
 import java.util.Set;
@@ -150,7 +151,8 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.splashdam.engine.kafka..")
             .and()
-            .doNotBelongToAnyOf(KafkaClientSupplier.class, DefaultKafkaClientSupplier.class)
+            .doNotBelongToAnyOf(
+                    KafkaClientSupplier.class, DefaultKafkaClientSupplier.class, TaskCorruptedException.class)
             .should()
             .dependOnClassesThat(resideInAnyPackage("org.apache.kafka.clients..")
                     .and(not(belongToAnyOf(ConsumerRecord.class, ProducerRecord.class))));

@@ -5,11 +5,13 @@ import io.splashdam.engine.app.HandlerSettings;
 import io.splashdam.engine.app.InstanceContext;
 import io.splashdam.engine.app.InstanceMetrics;
 import io.splashdam.engine.app.Instances;
+import io.splashdam.engine.app.KafkaExceptions;
 import io.splashdam.engine.app.StoreQueries;
 import io.splashdam.engine.app.StreamsSettings;
 import io.splashdam.engine.kafka.KafkaClients;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.metrics.AppMetrics;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
@@ -28,6 +30,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -69,13 +72,25 @@ public class KafkaStreams implements AutoCloseable {
         PENDING_SHUTDOWN,
         /** It has been closed. */
         NOT_RUNNING,
-        /** It is stopping after an error. Only the listener sees this state, directly before {@link #ERROR}. */
+        /** It is stopping after an error. */
         PENDING_ERROR,
         /** It has stopped after an error. */
         ERROR;
 
         static State of(io.splashdam.streams.State state) {
             return valueOf(state.name());
+        }
+
+        /** Returns true if an application can go from this state to the given one. */
+        public boolean isValidTransition(State newState) {
+            return switch (this) {
+                case CREATED -> newState == REBALANCING || newState == PENDING_SHUTDOWN;
+                case REBALANCING -> newState == RUNNING || newState.isShuttingDown();
+                case RUNNING -> newState.isRunningOrRebalancing() || newState.isShuttingDown();
+                case PENDING_SHUTDOWN -> newState == NOT_RUNNING;
+                case PENDING_ERROR -> newState == ERROR;
+                case NOT_RUNNING, ERROR -> false;
+            };
         }
 
         /** Returns true before the start. */
@@ -107,7 +122,7 @@ public class KafkaStreams implements AutoCloseable {
     /** Is notified of changes of the state. */
     @FunctionalInterface
     public interface StateListener {
-        /** Called by the thread that has changed the state. It must not block. */
+        /** Called for one change at a time, usually by the thread that has made it. It should not block. */
         void onChange(State newState, State oldState);
     }
 
@@ -252,28 +267,25 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Starts the stream threads, and returns while stores may still be restored.
+     * Starts the application, and returns without waiting for the cluster. A missing topic is reported to the
+     * uncaught exception handler. If the topology has global stores, this method blocks until they are restored.
      *
-     * @throws io.splashdam.streams.errors.StreamsException if a topic or a serde is missing, or another instance uses the state directory
+     * @throws io.splashdam.streams.errors.StreamsException if a serde or the topic of a global store is missing, or
+     *     the state directory cannot be used
      * @throws IllegalStateException if it has been started before
      */
     public void start() {
-        app.start();
+        try {
+            app.startInBackground();
+        } catch (StartFailure e) {
+            throw KafkaExceptions.of(e);
+        }
     }
 
     /** Sets the listener for changes of the state, or none for null. Must be called before {@link #start}. */
     public void setStateListener(@Nullable StateListener listener) {
-        app.setStateListener((newState, oldState) -> {
-            if (listener == null) {
-                return;
-            }
-            if (newState == io.splashdam.streams.State.ERROR) {
-                listener.onChange(State.PENDING_ERROR, State.of(oldState));
-                listener.onChange(State.ERROR, State.PENDING_ERROR);
-            } else {
-                listener.onChange(State.of(newState), State.of(oldState));
-            }
-        });
+        app.expectCreated();
+        app.clientStates().setListener(listener);
     }
 
     /** Sets the listener for the restoration of stores, or none for null. Must be called before {@link #start}. */
@@ -283,7 +295,7 @@ public class KafkaStreams implements AutoCloseable {
 
     /** Sets the handler that decides whether a failed thread is replaced. Must be called before {@link #start}. */
     public void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
-        app.setUncaughtExceptionHandler(handler);
+        app.setUncaughtExceptionHandler(Objects.requireNonNull(handler));
     }
 
     /** Commits and stops processing. Stores can still be queried, and the state does not change. */
@@ -303,7 +315,7 @@ public class KafkaStreams implements AutoCloseable {
 
     /** Returns the current state. */
     public State state() {
-        return State.of(app.state());
+        return app.clientStates().state();
     }
 
     /** Returns a key-value store for queries; see {@link StreamsApp#store}. Kafka Streams does not have this method. */
@@ -319,7 +331,7 @@ public class KafkaStreams implements AutoCloseable {
      */
     public <T> T store(StoreQueryParameters<T> storeQueryParameters) {
         State now = expectStarted();
-        if (now == State.REBALANCING) {
+        if (now == State.REBALANCING && !app.running().hasGlobalStore(storeQueryParameters.storeName())) {
             throw new StreamsRebalancingException("Store " + storeQueryParameters.storeName()
                     + " cannot be asked while stores are restored or change hands; ask again");
         }
@@ -383,15 +395,14 @@ public class KafkaStreams implements AutoCloseable {
         expectStarted();
         Instances instances = app.running().instances();
         SubTopology part = instances.partOf(store);
-        return part == null
+        return part == null || instances.partitions(part) == 0
                 ? KeyQueryMetadata.NOT_AVAILABLE
                 : instances.of(new TaskId(part.id(), partition.applyAsInt(instances.partitions(part))));
     }
 
     /** Returns the threads of this instance with their tasks. */
     public Set<ThreadMetadata> metadataForLocalThreads() {
-        expectStarted();
-        return app.running().threadMetadata();
+        return state().isRunningOrRebalancing() ? app.running().threadMetadata() : Set.of();
     }
 
     /**
@@ -399,16 +410,22 @@ public class KafkaStreams implements AutoCloseable {
      * being restored.
      */
     public Map<String, Map<Integer, LagInfo>> allLocalStorePartitionLags() {
-        expectStarted();
-        return app.running().lags();
+        return state().isRunningOrRebalancing() ? app.running().lags() : Map.of();
     }
 
     /**
      * Starts another stream thread and returns its name. Returns nothing if the application does not run, or has
-     * {@code exchange=local}.
+     * {@code exchange=local}. Blocks until the application has reached its cluster.
      */
     public Optional<String> addStreamThread() {
-        return app.addStreamThread();
+        try {
+            Optional<String> added = app.addStreamThread();
+            app.clientStates().deliver();
+            return added;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /**
@@ -425,7 +442,7 @@ public class KafkaStreams implements AutoCloseable {
      */
     public Optional<String> removeStreamThread(Duration timeout) {
         try {
-            return app.removeStreamThread(timeout);
+            return state().isRunningOrRebalancing() ? app.removeStreamThread(timeout) : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -438,18 +455,22 @@ public class KafkaStreams implements AutoCloseable {
      * @throws IllegalStateException if the application is running
      */
     public void cleanUp() {
-        app.cleanUp();
+        try {
+            app.cleanUp();
+        } catch (StartFailure e) {
+            throw KafkaExceptions.of(e);
+        }
     }
 
-    /** Commits, stops all threads, and waits up to 30 seconds for them. */
+    /** Commits, stops all threads, and waits for them. */
     @Override
     public void close() {
-        app.close();
+        app.close(FOREVER);
     }
 
     /** Commits and stops all threads. Returns false if they have not ended in time. */
     public boolean close(Duration timeout) {
-        return app.close(timeout);
+        return close(io.splashdam.streams.CloseOptions.timeout(timeout));
     }
 
     /**
@@ -468,7 +489,13 @@ public class KafkaStreams implements AutoCloseable {
 
     /** Closes the application like {@link #close(Duration)}. The options can keep its tasks reserved for a restart. */
     public boolean close(io.splashdam.streams.CloseOptions options) {
-        return app.close(options);
+        Objects.requireNonNull(options, "options cannot be null");
+        Duration timeout = options.timeout.orElse(FOREVER);
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("Timeout can't be negative.");
+        }
+        return app.close(
+                io.splashdam.streams.CloseOptions.timeout(timeout).withGroupMembershipOperation(options.operation));
     }
 
     /** Returns the application, which has further methods. Kafka Streams does not have this method. */

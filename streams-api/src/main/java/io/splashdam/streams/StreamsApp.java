@@ -3,13 +3,18 @@ package io.splashdam.streams;
 import io.splashdam.access.HttpUsers;
 import io.splashdam.engine.app.AppThreads;
 import io.splashdam.engine.app.AskedStore;
+import io.splashdam.engine.app.BackgroundStart;
+import io.splashdam.engine.app.ClientStates;
 import io.splashdam.engine.app.InstanceContext;
+import io.splashdam.engine.app.KafkaExceptions;
 import io.splashdam.engine.app.QueryableStore;
 import io.splashdam.engine.app.StoreOwner;
 import io.splashdam.engine.app.WindowedQueries;
 import io.splashdam.engine.runtime.EndOffsetCheck;
 import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.LogAccessFailure;
 import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.ShutdownRequest;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.runtime.StreamThread;
@@ -19,6 +24,8 @@ import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StateException;
+import io.splashdam.streams.errors.MissingSourceTopicException;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.streams.errors.TopologyException;
@@ -76,6 +83,12 @@ public final class StreamsApp implements AutoCloseable {
     private String server;
     private @Nullable Throwable failure;
     private volatile @Nullable AppThreads threads; // once started
+    private final ClientStates clientStates = new ClientStates();
+    /** Null unless the application has been started by {@link KafkaStreams}. */
+    private volatile @Nullable BackgroundStart backgroundStart;
+    /** True while the background start has not started the threads. */
+    private boolean isPreparing;
+
     private int starting;
     private int alive;
 
@@ -142,7 +155,7 @@ public final class StreamsApp implements AutoCloseable {
     private void pause(boolean isToRest) {
         isPaused = isToRest;
         AppThreads running = threads;
-        if (running != null) {
+        if (running != null && !isPreparing) {
             running.pause(isToRest);
         }
     }
@@ -167,7 +180,7 @@ public final class StreamsApp implements AutoCloseable {
         server = server.isEmpty() ? hostAndPort : server;
     }
 
-    private void expectCreated() {
+    synchronized void expectCreated() {
         if (state != State.CREATED) {
             throw new IllegalStateException("Expected an application that has not been started, but it is " + state);
         }
@@ -179,22 +192,86 @@ public final class StreamsApp implements AutoCloseable {
      * @throws StartFailure if a topic is missing or another instance is running
      * @throws io.splashdam.streams.errors.TopologyException if a serde is missing
      */
-    public synchronized void start() {
+    public void start() {
+        synchronized (this) {
+            AppThreads opened = open();
+            try {
+                opened.prepare();
+            } catch (RuntimeException e) {
+                letGo(opened);
+                throw e;
+            }
+            threads = opened;
+            to(State.REBALANCING);
+            startThreads();
+        }
+        clientStates.deliver();
+    }
+
+    /** Implements {@link KafkaStreams#start}. */
+    void startInBackground() {
+        AppThreads opened;
+        BackgroundStart background;
+        synchronized (this) {
+            opened = open();
+            background = new BackgroundStart(
+                    config.applicationId() + "-start", opened::prepare, listener(), this::onPrepared);
+            backgroundStart = background;
+            isPreparing = true;
+            threads = opened;
+            to(State.REBALANCING);
+            background.start();
+        }
+        clientStates.deliver();
+        if (!topology.globals().isEmpty()) {
+            awaitGlobalStores(opened, background);
+        }
+    }
+
+    /** Does the part of the start that does not need the log. */
+    private AppThreads open() {
         expectCreated();
         AppThreads prepared = new AppThreads(topology, config, context, logClient, listener(), restoreListener, server);
         TaskBuilder.check(topology, config.serdes(), prepared.exchange() == Exchange.LOCAL);
+        prepared.open();
         logClient.retain();
-        try {
-            prepared.prepare();
-        } catch (RuntimeException e) {
-            letGo(prepared);
-            throw e;
+        return prepared;
+    }
+
+    private void onPrepared(@Nullable Throwable cause) {
+        synchronized (this) {
+            isPreparing = false;
+            notifyAll();
+            if (cause == null && state == State.REBALANCING) {
+                startThreads();
+            } else {
+                started().discardThreads();
+                // The background start ends in place of the threads.
+                alive = 1;
+                onEnded(cause);
+            }
         }
-        threads = prepared;
-        starting = prepared.count();
+        clientStates.deliver();
+    }
+
+    private void startThreads() {
+        starting = started().count();
         alive = starting;
-        to(State.REBALANCING);
-        prepared.start(isPaused);
+        started().start(isPaused);
+    }
+
+    /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
+    private void awaitGlobalStores(AppThreads opened, BackgroundStart background) {
+        try {
+            Throwable first = background.awaitFirstAnswer();
+            if (first == null) {
+                opened.awaitGlobalStores();
+            } else if (!(KafkaExceptions.of(first) instanceof MissingSourceTopicException)) {
+                throw new StreamsException("The global stores cannot be restored: " + first.getMessage(), first);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void letGo(AppThreads ended) {
@@ -207,11 +284,18 @@ public final class StreamsApp implements AutoCloseable {
             @Override
             public void running() {
                 onRunning();
+                clientStates.deliver();
             }
 
             @Override
             public void rebalancing() {
                 onRebalancing();
+                clientStates.deliver();
+            }
+
+            @Override
+            public boolean waitsForCluster() {
+                return backgroundStart != null && !config.given().containsKey("cluster.timeout.ms");
             }
 
             @Override
@@ -223,6 +307,7 @@ public final class StreamsApp implements AutoCloseable {
             @Override
             public void ended(@Nullable Throwable failure) {
                 onEnded(failure);
+                clientStates.deliver();
             }
         };
     }
@@ -245,14 +330,21 @@ public final class StreamsApp implements AutoCloseable {
     /** Not under the lock: the handler is the user's. */
     private boolean isToReplace(Throwable failure) {
         StreamsUncaughtExceptionHandler handler = uncaughtHandler;
-        if (handler == null) {
+        boolean isKafkaStreams = backgroundStart != null;
+        if (handler == null || (failure instanceof LogAccessFailure && !isKafkaStreams)) {
             return false;
         }
-        StreamThreadExceptionResponse response = handler.handle(failure);
+        StreamThreadExceptionResponse response;
+        try {
+            response = handler.handle(isKafkaStreams ? KafkaExceptions.of(failure) : failure);
+        } catch (RuntimeException | Error e) {
+            log.error("Application {}: the uncaught exception handler has failed", config.applicationId(), e);
+            return false;
+        }
         if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) {
-            log.warn(
-                    "Application {}: this instance stops; others have to be stopped by themselves",
-                    config.applicationId());
+            clientStates.moveTo(KafkaStreams.State.PENDING_ERROR);
+            running().threads().forEach(StreamThread::closeAllInstances);
+            clientStates.deliver();
         }
         return response == StreamThreadExceptionResponse.REPLACE_THREAD;
     }
@@ -261,7 +353,8 @@ public final class StreamsApp implements AutoCloseable {
         alive--;
         if (cause != null && failure == null) {
             failure = cause;
-            if (cause instanceof StartFailure || cause instanceof StateException) {
+            clientStates.moveTo(KafkaStreams.State.PENDING_ERROR);
+            if (cause instanceof StartFailure || cause instanceof StateException || cause instanceof ShutdownRequest) {
                 log.error("Application {} stops: {}", config.applicationId(), cause.getMessage());
             } else {
                 log.error("Application {} stops: {}", config.applicationId(), cause.getMessage(), cause);
@@ -270,6 +363,10 @@ public final class StreamsApp implements AutoCloseable {
             if (handler != null) {
                 handler.accept(cause);
             }
+        }
+        if (cause instanceof ShutdownRequest) {
+            // Leaving would begin another rebalance before all members have received the request.
+            started().threads().forEach(StreamThread::closeWithoutLeaving);
         }
         if (cause != null) {
             started().close();
@@ -284,7 +381,8 @@ public final class StreamsApp implements AutoCloseable {
      * Begins one more thread, which gets its share of the tasks, and answers its name; empty when it does not run, or its threads do not share
      * tasks as a group ({@code exchange=topic} on a cluster does).
      */
-    synchronized Optional<String> addStreamThread() {
+    synchronized Optional<String> addStreamThread() throws InterruptedException {
+        awaitPrepared();
         StreamThread added = state.isRunningOrRebalancing() ? started().add() : null;
         if (added == null) {
             return Optional.empty();
@@ -301,6 +399,7 @@ public final class StreamsApp implements AutoCloseable {
         StreamThread removed;
         AppThreads running;
         synchronized (this) {
+            awaitPrepared();
             running = started();
             List<StreamThread> all = running.threads();
             if (!state.isRunningOrRebalancing() || all.size() < 2) {
@@ -329,6 +428,17 @@ public final class StreamsApp implements AutoCloseable {
         return failedThreads.get();
     }
 
+    private synchronized void awaitPrepared() throws InterruptedException {
+        while (isPreparing) {
+            wait();
+        }
+    }
+
+    /** Returns the states that {@link KafkaStreams} reports. */
+    ClientStates clientStates() {
+        return clientStates;
+    }
+
     /** What runs; @throws IllegalStateException when nothing does yet */
     synchronized AppThreads running() {
         return started();
@@ -348,6 +458,7 @@ public final class StreamsApp implements AutoCloseable {
             context.metrics().close();
         }
         state = next;
+        clientStates.moveTo(KafkaStreams.State.of(next));
         notifyAll();
         log.info("Application {}: {} to {}", config.applicationId(), before, next);
         listener.onChange(next, before);
@@ -383,6 +494,9 @@ public final class StreamsApp implements AutoCloseable {
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         ProcessorTopology resolved;
         synchronized (this) {
+            if (isPreparing && !await(State.RUNNING, timeout)) {
+                return false;
+            }
             resolved = started().topology();
         }
         long deadlineNs = System.nanoTime() + timeout.toNanos();
@@ -469,32 +583,44 @@ public final class StreamsApp implements AutoCloseable {
 
     /** Closes the application like {@link #close(Duration)}. The options can keep its tasks reserved for a restart. */
     public boolean close(CloseOptions options) {
-        AppThreads running;
-        synchronized (this) {
-            if (state == State.CREATED) {
-                to(State.NOT_RUNNING);
+        AppThreads running = beginShutdown();
+        if (running != null) {
+            if (options.operation == CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP) {
+                running.threads().forEach(StreamThread::closeWithoutLeaving);
             }
-            if (state.hasEnded()) {
-                return true;
-            }
-            if (state != State.PENDING_SHUTDOWN) {
-                to(State.PENDING_SHUTDOWN);
-            }
-            running = started();
+            running.close();
         }
+        clientStates.deliver();
         // The conversion saturates; half of the range can be added to the current time.
         long timeoutNs =
                 Math.min(Long.MAX_VALUE / 2, TimeUnit.NANOSECONDS.convert(options.timeout.orElse(CLOSE_TIMEOUT)));
-        if (options.operation == CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP) {
-            running.threads().forEach(StreamThread::closeWithoutLeaving);
-        }
-        running.close();
+        long deadlineNs = System.nanoTime() + timeoutNs;
+        BackgroundStart background = backgroundStart;
         try {
-            return running.awaitEnd(System.nanoTime() + timeoutNs);
+            return running == null
+                    || ((background == null || background.awaitEnd(deadlineNs)) && running.awaitEnd(deadlineNs));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** Returns the threads that have to be closed, or null if the application has ended. */
+    private synchronized @Nullable AppThreads beginShutdown() {
+        if (state == State.CREATED) {
+            to(State.NOT_RUNNING);
+        }
+        if (state.hasEnded()) {
+            return null;
+        }
+        if (state != State.PENDING_SHUTDOWN) {
+            to(State.PENDING_SHUTDOWN);
+        }
+        BackgroundStart background = backgroundStart;
+        if (background != null) {
+            background.cancel();
+        }
+        return started();
     }
 
     /**

@@ -28,6 +28,7 @@ import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.TaskMetadata;
 import io.splashdam.streams.ThreadMetadata;
+import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -65,16 +67,16 @@ public final class AppThreads {
     private final String server;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
     // One element for each thread, in the same order.
-    private final List<ThreadShare> shares = new ArrayList<>();
-    private @Nullable TaskPlan taskPlan;
-    private @Nullable Members members;
+    private final List<ThreadShare> shares = new CopyOnWriteArrayList<>();
+    private volatile @Nullable TaskPlan taskPlan;
+    private volatile @Nullable Members members;
     private @Nullable Election election;
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
     private @Nullable EndOfInput endOfInput;
     private volatile @Nullable AppStores stores;
     private volatile @Nullable GlobalStores globals;
-    private @Nullable GlobalStreamThread globalStreamThread;
+    private volatile @Nullable GlobalStreamThread globalStreamThread;
 
     /** @param server the address at which the stores of this instance can be queried; empty if there is none */
     public AppThreads(
@@ -95,21 +97,29 @@ public final class AppThreads {
     }
 
     /**
-     * Opens the state directory and creates the repartition topics and the threads, without starting them.
+     * Locks the state directory. This does not need the log.
      *
-     * @throws io.splashdam.engine.runtime.StartFailure if a topic is missing or another instance is running
+     * @throws io.splashdam.engine.runtime.StartFailure if another instance uses the directory
+     */
+    public void open() {
+        StartChecks.expectNoConnectors(topology);
+        directory = StateDirectory.open(config.stateDir(), config.applicationId());
+    }
+
+    /**
+     * Creates the repartition topics and the threads, without starting them. Must be called after {@link #open}, and
+     * may be repeated after a failure.
+     *
+     * @throws io.splashdam.engine.runtime.StartFailure if a topic is missing
      */
     public void prepare() {
-        StartChecks.expectNoConnectors(topology);
         topology = FoundSources.of(
                 topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
         TaskPlan ready = TaskPlan.of(topology, logClient::partitionCount, exchange());
         StartChecks.run(topology, config, logClient);
-        taskPlan = ready;
         RepartitionTopics repartitions =
                 new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings());
-        StateDirectory opened = StateDirectory.open(config.stateDir(), config.applicationId());
-        directory = opened;
+        StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = new AppStores(
                 config, opened, new TaskDatabases(topology, config, opened, logClient), restoreListener, this::globals);
         stores = openStores;
@@ -137,6 +147,7 @@ public final class AppThreads {
                     openStores,
                     server);
             members = sharing;
+            taskPlan = ready;
             for (int number = 1; number <= config.threads(); number++) {
                 threads.add(sharing.thread(number, listener));
             }
@@ -147,6 +158,7 @@ public final class AppThreads {
         for (ThreadShare share : shares) {
             threads.add(thread(threads.size() + 1, ready, share, openStores));
         }
+        taskPlan = ready;
     }
 
     private GlobalStreamThread globalThread(AppStores openStores) {
@@ -273,6 +285,11 @@ public final class AppThreads {
 
     /** Returns the last known assignment of tasks to instances. Thread-safe. */
     public Instances instances() {
+        if (taskPlan == null) {
+            TaskPlan none = new TaskPlan(List.of(), Map.of(), Map.of());
+            return new Instances(
+                    topology, new GroupLayout(topology, none, config.applicationId(), topic -> 0), List.of());
+        }
         Members sharing = members;
         GroupLayout layout = sharing != null
                 ? sharing.layout()
@@ -285,6 +302,9 @@ public final class AppThreads {
 
     /** Implements {@link KafkaStreams#metadataForLocalThreads}. Thread-safe. */
     public Set<ThreadMetadata> threadMetadata() {
+        if (taskPlan == null) {
+            return Set.of();
+        }
         GroupLayout layout = instances().layout();
         Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(config.applicationId());
         Set<TaskId> followed = followed();
@@ -328,8 +348,8 @@ public final class AppThreads {
     private TaskPlan planned() {
         TaskPlan ready = taskPlan;
         if (ready == null) {
-            throw new IllegalStateException(
-                    "The application has not been started; its stores can be queried once it runs");
+            throw new StreamsRebalancingException(
+                    "The application has not reached its cluster yet; its stores can be queried once it runs");
         }
         return ready;
     }
@@ -367,6 +387,26 @@ public final class AppThreads {
         threads.forEach(StreamThread::start);
     }
 
+    /** Forgets the threads of an application that ends before they have been started. */
+    public void discardThreads() {
+        threads.clear();
+        globalStreamThread = null;
+    }
+
+    /** Waits until the global stores are restored, or their thread has ended. Thread-safe. */
+    public void awaitGlobalStores() {
+        GlobalStores all = globals;
+        if (all != null && globalStreamThread != null) {
+            all.awaitFilled();
+        }
+    }
+
+    /** Returns true if there is a global store of this name, and it has been opened. Thread-safe. */
+    public boolean hasGlobalStore(String name) {
+        GlobalStores all = globals;
+        return all != null && all.store(name) != null;
+    }
+
     public void pause(boolean isPaused) {
         threads.forEach(thread -> thread.pause(isPaused));
     }
@@ -387,8 +427,9 @@ public final class AppThreads {
     /** Signals all threads to commit and stop. Thread-safe. */
     public void close() {
         threads.forEach(StreamThread::close);
-        if (globalStreamThread != null) {
-            globalStreamThread.close();
+        GlobalStreamThread global = globalStreamThread;
+        if (global != null) {
+            global.close();
         }
     }
 
@@ -399,7 +440,8 @@ public final class AppThreads {
                 return false;
             }
         }
-        return globalStreamThread == null || globalStreamThread.awaitEnd(leftMs(deadlineNs));
+        GlobalStreamThread global = globalStreamThread;
+        return global == null || global.awaitEnd(leftMs(deadlineNs));
     }
 
     private static long leftMs(long deadlineNs) {

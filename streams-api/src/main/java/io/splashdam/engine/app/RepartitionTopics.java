@@ -50,10 +50,13 @@ final class RepartitionTopics {
             logClient.createTopicIfAbsent(topic, partitions, settings);
             int present = logClient.partitionCount(topic);
             if (present != partitions) {
-                throw new StartFailure("Repartition topic " + topic + " has " + present
-                        + " partitions, but the topology"
-                        + " needs " + partitions + ": was a source topic given more partitions? Reset the application:"
-                        + " delete its repartition topics, changelogs, offsets and state directory");
+                throw new StartFailure(
+                        StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
+                        "Repartition topic " + topic + " has " + present
+                                + " partitions, but the topology"
+                                + " needs " + partitions
+                                + ": was a source topic given more partitions? Reset the application:"
+                                + " delete its repartition topics, changelogs, offsets and state directory");
             }
         });
     }

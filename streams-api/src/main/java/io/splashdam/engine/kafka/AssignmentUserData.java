@@ -14,19 +14,28 @@ import org.jspecify.annotations.Nullable;
  * The user data that the group leader sends to a member together with its partitions.
  *
  * <pre>
- *   version (1) │ has more (0, 1) │ standby │ count │ (bytes of server │ server │ active │ standby)…
+ *   version (2) │ has more (0, 1) │ standby │ count │ (bytes of server │ server │ active │ standby)…
+ *   │ join id │ requests shutdown (0, 1)
  *   standby, active: count │ (sub-topology │ partition)…
  * </pre>
  *
  * @param hasFollowUpRebalance true if tasks are moving between members; they are assigned by the next rebalance
  * @param standby the standby tasks of the member
  * @param hosts the tasks of each instance that accepts queries
+ * @param joinId that of the subscription for which the assignment was made. A static member that restarts gets the
+ *     assignment of its predecessor
+ * @param requestsShutdown true if all members are to stop
  */
-record AssignmentUserData(boolean hasFollowUpRebalance, Set<TaskId> standby, List<HostTasks> hosts) {
-    private static final short VERSION = 1;
+record AssignmentUserData(
+        boolean hasFollowUpRebalance,
+        Set<TaskId> standby,
+        List<HostTasks> hosts,
+        long joinId,
+        boolean requestsShutdown) {
+    private static final short VERSION = 2;
 
     ByteBuffer encode() {
-        int bytes = 2 + 1 + bytes(standby) + 4;
+        int bytes = 2 + 1 + bytes(standby) + 4 + 8 + 1;
         for (HostTasks host : hosts) {
             bytes += 4 + host.server().getBytes(StandardCharsets.UTF_8).length;
             bytes += bytes(host.active()) + bytes(host.standby());
@@ -41,7 +50,7 @@ record AssignmentUserData(boolean hasFollowUpRebalance, Set<TaskId> standby, Lis
             put(userData, host.active());
             put(userData, host.standby());
         }
-        return userData.flip();
+        return userData.putLong(joinId).put((byte) (requestsShutdown ? 1 : 0)).flip();
     }
 
     private static int bytes(Set<TaskId> tasks) {
@@ -59,7 +68,7 @@ record AssignmentUserData(boolean hasFollowUpRebalance, Set<TaskId> standby, Lis
      */
     static AssignmentUserData decode(@Nullable ByteBuffer encoded) {
         if (encoded == null || encoded.remaining() < 2) {
-            return new AssignmentUserData(false, Set.of(), List.of());
+            return new AssignmentUserData(false, Set.of(), List.of(), 0, false);
         }
         ByteBuffer userData = encoded.duplicate();
         userData.getShort();
@@ -72,7 +81,9 @@ record AssignmentUserData(boolean hasFollowUpRebalance, Set<TaskId> standby, Lis
             userData.get(server);
             hosts.add(new HostTasks(new String(server, StandardCharsets.UTF_8), tasks(userData), tasks(userData)));
         }
-        return new AssignmentUserData(hasFollowUpRebalance, standby, hosts);
+        return userData.hasRemaining()
+                ? new AssignmentUserData(hasFollowUpRebalance, standby, hosts, userData.getLong(), userData.get() != 0)
+                : new AssignmentUserData(hasFollowUpRebalance, standby, hosts, 0, false);
     }
 
     private static Set<TaskId> tasks(ByteBuffer userData) {

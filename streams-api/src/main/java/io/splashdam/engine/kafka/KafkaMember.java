@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -35,6 +36,8 @@ import org.slf4j.LoggerFactory;
 final class KafkaMember extends KafkaSource implements GroupMember, ConsumerRebalanceListener {
     private static final Logger log = LoggerFactory.getLogger(KafkaMember.class);
     private static final long FOLLOW_UP_MS = 1_000;
+    private static final long SHUTDOWN_TIMEOUT_MS = 60_000;
+    private static final Duration SHUTDOWN_POLL = Duration.ofMillis(50);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
     private final KafkaCluster cluster;
@@ -49,6 +52,9 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
     private boolean isPaused;
     private long followUpMs = Long.MAX_VALUE;
     private boolean isLeaving;
+    private long joinId = ThreadLocalRandom.current().nextLong();
+    private boolean isRequestingShutdown;
+    private boolean hasGroupShutDown;
 
     KafkaMember(
             KafkaCluster cluster,
@@ -76,7 +82,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
     @Override
     Consumer<Object, Object> create() {
         TaskAssignor.MemberConnection memberConnection =
-                new TaskAssignor.MemberConnection(context, () -> isJoining = true, this::onAssignment);
+                new TaskAssignor.MemberConnection(context, this::onJoining, this::onAssignment);
         Consumer<Object, Object> created = settings.clients()
                 .mainConsumer(settings.member(
                         isolation,
@@ -121,7 +127,24 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    private SubscriptionUserData onJoining() {
+        isJoining = true;
+        joinId++;
+        return new SubscriptionUserData(
+                context.processId(), context.storedPositions(), context.server(), joinId, isRequestingShutdown);
+    }
+
     private void onAssignment(AssignmentUserData userData) {
+        if (userData.requestsShutdown()) {
+            if (userData.joinId() == joinId) {
+                hasGroupShutDown = true;
+                notifyListener(GroupMember.Listener::onShutdownRequested);
+            } else {
+                // The request was meant for the previous run of this instance.
+                followUpMs = clock.millis();
+            }
+            return;
+        }
         followUpMs = userData.hasFollowUpRebalance() ? clock.millis() + FOLLOW_UP_MS : Long.MAX_VALUE;
         context.onRebalanced(userData.hosts());
         notifyListener(target -> target.onStandbyTasks(userData.standby()));
@@ -147,7 +170,7 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
 
     private void notifyListener(java.util.function.Consumer<GroupMember.Listener> notification) {
         GroupMember.Listener target = listener;
-        if (target == null || isLeaving || failure != null) {
+        if (target == null || isLeaving || isRequestingShutdown || failure != null) {
             return;
         }
         try {
@@ -211,6 +234,28 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
         if (thrown != null) {
             failure = null;
             throw thrown;
+        }
+    }
+
+    @Override
+    public void requestShutdown() {
+        isRequestingShutdown = true;
+        if (topics.isEmpty()) {
+            // The thread has failed before it could join.
+            topics = List.copyOf(context.layout().topics());
+        }
+        Consumer<Object, Object> open = consumer();
+        open.pause(open.assignment());
+        long deadlineMs = clock.millis() + SHUTDOWN_TIMEOUT_MS;
+        while (!hasGroupShutDown && clock.millis() < deadlineMs) {
+            try {
+                if (!isJoining) {
+                    open.enforceRebalance("the application shuts down");
+                }
+                open.poll(SHUTDOWN_POLL);
+            } catch (WakeupException e) {
+                log.trace("woken up");
+            }
         }
     }
 

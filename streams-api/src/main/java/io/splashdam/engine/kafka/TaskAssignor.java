@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.common.Cluster;
@@ -38,12 +40,14 @@ public final class TaskAssignor implements ConsumerPartitionAssignor, Configurab
      * Connects an assignor with its member.
      *
      * @param context the state of the member
-     * @param onJoining called before the member joins the group. Its commits can fail from then on until it has
+     * @param onJoining returns the user data with which the member joins the group. Its commits can fail from then on until it has
      *     received its assignment.
      * @param onAssignment called with each assignment
      */
     record MemberConnection(
-            GroupMember.Context context, Runnable onJoining, Consumer<AssignmentUserData> onAssignment) {}
+            GroupMember.Context context,
+            Supplier<SubscriptionUserData> onJoining,
+            Consumer<AssignmentUserData> onAssignment) {}
 
     /** Creates an assignor. {@link #configure} must be called before it is used. */
     public TaskAssignor() {}
@@ -75,15 +79,17 @@ public final class TaskAssignor implements ConsumerPartitionAssignor, Configurab
 
     @Override
     public ByteBuffer subscriptionUserData(Set<String> topics) {
-        GroupMember.Context context = member().context();
-        member().onJoining().run();
-        return new SubscriptionUserData(context.processId(), context.storedPositions(), context.server()).encode();
+        return member().onJoining().get().encode();
     }
 
     @Override
     public GroupAssignment assign(Cluster metadata, GroupSubscription group) {
         GroupMember.Context context = member().context();
         Map<String, Subscription> subscriptions = new TreeMap<>(group.groupSubscription());
+        if (subscriptions.values().stream()
+                .anyMatch(each -> SubscriptionUserData.decode(each.userData()).requestsShutdown())) {
+            return shutdown(subscriptions);
+        }
         Map<TaskId, String> owners = owners(subscriptions);
         List<TaskAssignment.Member> members = new ArrayList<>();
         Map<String, String> serversByMember = new HashMap<>();
@@ -114,7 +120,29 @@ public final class TaskAssignor implements ConsumerPartitionAssignor, Configurab
                 }
             }
             assignments.put(
-                    id, new Assignment(partitions, new AssignmentUserData(hasMore, share.standby(), hosts).encode()));
+                    id,
+                    new Assignment(
+                            partitions,
+                            new AssignmentUserData(
+                                            hasMore,
+                                            share.standby(),
+                                            hosts,
+                                            SubscriptionUserData.decode(Objects.requireNonNull(subscriptions.get(id))
+                                                            .userData())
+                                                    .joinId(),
+                                            false)
+                                    .encode()));
+        });
+        return new GroupAssignment(assignments);
+    }
+
+    /** Members keep their partitions, because a revocation would begin another rebalance before all have this result. */
+    private GroupAssignment shutdown(Map<String, Subscription> subscriptions) {
+        Map<String, Assignment> assignments = new HashMap<>();
+        subscriptions.forEach((id, subscription) -> {
+            long joinId = SubscriptionUserData.decode(subscription.userData()).joinId();
+            AssignmentUserData userData = new AssignmentUserData(false, Set.of(), List.of(), joinId, true);
+            assignments.put(id, new Assignment(subscription.ownedPartitions(), userData.encode()));
         });
         return new GroupAssignment(assignments);
     }

@@ -44,6 +44,7 @@ final class Copartitioning {
                     count = found;
                 } else if (found != count) {
                     throw new StartFailure(
+                            StartFailure.Kind.INVALID_TOPOLOGY,
                             "Operator " + copartition.operator() + " joins topic " + first + " with " + count
                                     + " partitions and topic " + topic + " with " + found
                                     + ", so records with the same key may be in different partitions."
@@ -70,9 +71,12 @@ final class Copartitioning {
     private void require(Copartition copartition, String topic, ProcessorTopology topology, int count, String because) {
         Integer before = topology.isRepartition(topic) ? required.putIfAbsent(topic, count) : null;
         if (before != null && before != count) {
-            throw new StartFailure("Operator " + copartition.operator() + " joins " + topic + " with topic " + because
-                    + ", which has " + count + " partitions, but another operator joins it with a topic that has "
-                    + before + " partitions. Put repartition() before one of the joins");
+            throw new StartFailure(
+                    StartFailure.Kind.INVALID_TOPOLOGY,
+                    "Operator " + copartition.operator() + " joins " + topic + " with topic " + because
+                            + ", which has " + count
+                            + " partitions, but another operator joins it with a topic that has "
+                            + before + " partitions. Put repartition() before one of the joins");
         }
     }
 

@@ -6,12 +6,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the thread that fills an application's global stores and keeps them up to date. At its end it closes its source,
  * but not the stores, because other threads may still read them.
  */
 public final class GlobalStreamThread {
+    private static final Logger log = LoggerFactory.getLogger(GlobalStreamThread.class);
     private static final long IDLE_POLL_MS = 100;
 
     private final GlobalStores stores;
@@ -61,6 +64,9 @@ public final class GlobalStreamThread {
             }
         } catch (RuntimeException | Error e) {
             failure = e;
+            if (!isClosing && listener.shouldReplace(e)) {
+                log.warn("{} cannot be replaced, so the instance stops", thread.getName());
+            }
         }
         try {
             // The listener is called first, so that it knows of the failure before waiting threads continue with

@@ -33,6 +33,9 @@ public interface GroupMember extends RecordSource {
 
         /** Called when the standby tasks change. Their stores follow those of other members. */
         void onStandbyTasks(Set<TaskId> tasks);
+
+        /** Called when a member has requested all members to stop. */
+        void onShutdownRequested();
     }
 
     /** Provides the data that a member sends to its group. All methods may be called by any thread. */
@@ -78,4 +81,10 @@ public interface GroupMember extends RecordSource {
      * Leaves the group, so that other members get the tasks of this one at once. Must be called before {@link #close}.
      */
     void leave();
+
+    /**
+     * Requests all members to stop, and waits for a limited time until the group knows it. The listener is not called
+     * any more. Only {@link #close} may be called afterwards.
+     */
+    void requestShutdown();
 }

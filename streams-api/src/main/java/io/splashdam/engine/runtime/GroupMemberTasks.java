@@ -31,6 +31,10 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     /** True after the first assignment by the group. */
     private boolean isMember;
 
+    /** True if an assignment has arrived that has not been reported as a rebalance yet. */
+    private boolean hasRebalanced;
+
+    private boolean isShutdownRequested;
     private @Nullable String lost;
 
     /**
@@ -72,6 +76,9 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
 
     @Override
     public boolean startReadyTasks() {
+        if (isShutdownRequested) {
+            throw commitAndStop();
+        }
         if (lost != null) {
             throw new CommitFailure(lost, null);
         }
@@ -81,11 +88,27 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             restoring.remove(ready.id());
             log.info("{}: task {} is running, from offsets {}", name, ready.id(), ready.offsets());
         }
-        return isMember && restoring.isEmpty();
+        // As in Kafka Streams, a state listener sees a rebalance even if this member has no task to restore.
+        boolean isSettled = isMember && restoring.isEmpty() && !hasRebalanced;
+        hasRebalanced = false;
+        return isSettled;
+    }
+
+    private ShutdownRequest commitAndStop() {
+        ShutdownRequest request = new ShutdownRequest();
+        try {
+            if (canCommit() && engine.hasUncommitted()) {
+                engine.commit();
+            }
+        } catch (RuntimeException e) {
+            request.addSuppressed(e);
+        }
+        return request;
     }
 
     @Override
     public void onAssigned(Set<TaskId> tasks) {
+        hasRebalanced = isMember;
         isMember = true;
         if (!tasks.isEmpty()) {
             log.info("{}: assigned tasks {}", name, tasks);
@@ -123,6 +146,16 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     @Override
     public void onStandbyTasks(Set<TaskId> tasks) {
         stateUpdater.updateStandbys(tasks);
+    }
+
+    @Override
+    public void onShutdownRequested() {
+        isShutdownRequested = true;
+    }
+
+    @Override
+    public void requestShutdown() {
+        member.requestShutdown();
     }
 
     @Override

@@ -61,9 +61,11 @@ public final class StateDirectory implements AutoCloseable {
             FileLock lock = lock(channel);
             if (lock == null) {
                 channel.close();
-                throw new StartFailure("Another instance of application " + applicationId + " uses " + directory
-                        + "; stop it, or give this one a state.dir of its own (exchange=topic) or another"
-                        + " application.id (exchange=local, where there may be only one)");
+                throw new StartFailure(
+                        StartFailure.Kind.LOCKED_STATE_DIRECTORY,
+                        "Another instance of application " + applicationId + " uses " + directory
+                                + "; stop it, or give this one a state.dir of its own (exchange=topic) or another"
+                                + " application.id (exchange=local, where there may be only one)");
             }
             return new StateDirectory(directory, channel, lock);
         } catch (IOException e) {
@@ -72,8 +74,10 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     private static StartFailure unusable(Path directory, IOException cause) {
-        return new StartFailure("The state directory " + directory + " cannot be used (" + FailureText.of(cause)
-                + "); set state.dir to a writable directory");
+        return new StartFailure(
+                StartFailure.Kind.UNUSABLE_STATE_DIRECTORY,
+                "The state directory " + directory + " cannot be used (" + FailureText.of(cause)
+                        + "); set state.dir to a writable directory");
     }
 
     private static @Nullable FileLock lock(FileChannel channel) throws IOException {
@@ -212,8 +216,10 @@ public final class StateDirectory implements AutoCloseable {
             }
             return Files.move(stores, aside);
         } catch (IOException e) {
-            throw new StartFailure("The damaged stores in " + stores + " could not be moved to " + aside + " ("
-                    + FailureText.of(e) + "); delete both directories: the stores are restored from their changelogs");
+            throw new StartFailure(
+                    StartFailure.Kind.UNUSABLE_STATE_DIRECTORY,
+                    "The damaged stores in " + stores + " could not be moved to " + aside + " (" + FailureText.of(e)
+                            + "); delete both directories: the stores are restored from their changelogs");
         }
     }
 

@@ -70,6 +70,7 @@ public final class StreamThread {
     private volatile @Nullable EndInputRequest endInputRequest;
     private volatile boolean isClosing;
     private volatile boolean isKeepingMembership;
+    private volatile boolean isClosingAllInstances;
     private volatile boolean isPaused;
     private volatile boolean hasEnded;
 
@@ -80,6 +81,11 @@ public final class StreamThread {
 
         /** Called when the thread was running and has to restore the stores of newly assigned tasks. */
         default void rebalancing() {}
+
+        /** Returns true if the work is started again for as long as the cluster does not respond. */
+        default boolean waitsForCluster() {
+            return false;
+        }
 
         /** Called when the thread has failed. Returns true if processing is to continue with a new engine. */
         default boolean shouldReplace(Throwable failure) {
@@ -150,8 +156,11 @@ public final class StreamThread {
                 }
             } catch (RuntimeException | Error e) {
                 failure = e;
-                isContinuing = !isClosing && !(e instanceof LogAccessFailure) && listener.shouldReplace(e);
+                isContinuing = !isClosing && !(e instanceof ShutdownRequest) && listener.shouldReplace(e);
             }
+        }
+        if (isClosingAllInstances) {
+            requestShutdown();
         }
         hasEnded = true;
         if (failure == null && !isRunningAllTasks) {
@@ -185,7 +194,9 @@ public final class StreamThread {
             }
             return true;
         } catch (RuntimeException e) {
-            if (tasks.waitsForCluster() && !isClosing && LogAccessFailure.isTimeout(e)) {
+            if ((tasks.waitsForCluster() || listener.waitsForCluster())
+                    && !isClosing
+                    && LogAccessFailure.isTimeout(e)) {
                 log.warn("{}: waiting for the cluster: {}", thread.getName(), e.getMessage());
                 return false;
             }
@@ -209,6 +220,14 @@ public final class StreamThread {
                     MAX_FAILURES_IN_A_ROW,
                     e.getMessage());
             return false;
+        }
+    }
+
+    private void requestShutdown() {
+        try {
+            tasks.requestShutdown();
+        } catch (RuntimeException e) {
+            log.error("{}: the other instances could not be requested to stop", thread.getName(), e);
         }
     }
 
@@ -459,6 +478,11 @@ public final class StreamThread {
 
     private <R> CompletableFuture<R> query(Function<Engine, R> query) {
         CompletableFuture<R> future = new CompletableFuture<>();
+        if (thread.equals(Thread.currentThread()) && !hasEnded) {
+            // A state listener is called by this thread, and would wait for itself.
+            new EngineRequest<>(query, future).execute(engine);
+            return future;
+        }
         mailbox.add(new EngineRequest<>(query, future));
         wakeup();
         if (hasEnded) {
@@ -550,6 +574,15 @@ public final class StreamThread {
         close();
     }
 
+    /**
+     * Stops the thread like {@link #closeWithoutLeaving}. Before it ends, it requests all members of its group to
+     * stop. May be called by any thread.
+     */
+    public void closeAllInstances() {
+        isClosingAllInstances = true;
+        closeWithoutLeaving();
+    }
+
     /** Requests the thread to commit and end. May be called by any thread. */
     public void close() {
         isClosing = true;
@@ -561,8 +594,8 @@ public final class StreamThread {
         LockSupport.unpark(thread);
     }
 
-    /** Returns true if the thread has ended within the timeout. */
+    /** Returns true if the thread has ended within the timeout. The thread itself gets false at once. */
     public boolean awaitEnd(long timeoutMs) throws InterruptedException {
-        return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+        return !thread.equals(Thread.currentThread()) && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -113,8 +113,10 @@ public record TaskPlan(
     private static int existing(SourceNode source, String topic, ToIntFunction<String> partitionCount) {
         int count = partitionCount.applyAsInt(topic);
         if (count < 0) {
-            throw new StartFailure("Topic " + topic + ", which " + source.name()
-                    + " reads, does not exist; create it before the application starts");
+            throw new StartFailure(
+                    StartFailure.Kind.MISSING_SOURCE_TOPIC,
+                    "Topic " + topic + ", which " + source.name()
+                            + " reads, does not exist; create it before the application starts");
         }
         return count;
     }

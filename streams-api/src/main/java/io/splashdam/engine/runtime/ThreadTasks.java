@@ -50,6 +50,9 @@ public interface ThreadTasks {
     /** Leaves the group, so that other members get the tasks at once. */
     default void leave() {}
 
+    /** Requests all members of the group to stop, and waits for a limited time until the group knows it. */
+    default void requestShutdown() {}
+
     /** Releases the remaining resources. Called after the engine and the source have been closed. */
     default void close() {}
 }

@@ -13,7 +13,7 @@ public interface StreamsUncaughtExceptionHandler {
         REPLACE_THREAD(0, "REPLACE_THREAD"),
         /** Stops this instance in the state {@code ERROR}. */
         SHUTDOWN_CLIENT(1, "SHUTDOWN_KAFKA_STREAMS_CLIENT"),
-        /** Stops this instance. Unlike in Kafka Streams, the other instances continue. */
+        /** Stops all instances that are in the group now, each in the state {@code ERROR}. */
         SHUTDOWN_APPLICATION(2, "SHUTDOWN_KAFKA_STREAMS_APPLICATION");
 
         /** The name for log messages. */

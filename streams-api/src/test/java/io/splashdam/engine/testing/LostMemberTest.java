@@ -56,6 +56,9 @@ class LostMemberTest {
         public void pause(boolean isOn) {}
 
         @Override
+        public void requestShutdown() {}
+
+        @Override
         public void leave() {}
 
         @Override

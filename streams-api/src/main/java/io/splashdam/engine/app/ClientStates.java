@@ -1,0 +1,86 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.KafkaStreams.StateListener;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the state that {@link KafkaStreams} reports, and notifies its listener.
+ *
+ * <p>Thread-safe. The lock orders the changes. The listener is called without a lock, so that it can use the
+ * application.
+ */
+public final class ClientStates {
+    private static final Logger log = LoggerFactory.getLogger(ClientStates.class);
+
+    private final Queue<Change> undelivered = new ArrayDeque<>();
+    private volatile State state = State.CREATED;
+    private volatile @Nullable StateListener listener;
+    private boolean isDelivering;
+
+    private record Change(State from, State to) {}
+
+    /** Returns the current state. */
+    public State state() {
+        return state;
+    }
+
+    /** Sets the listener, or none for null. */
+    public void setListener(@Nullable StateListener newListener) {
+        listener = newListener;
+    }
+
+    /**
+     * Changes the state if the transition is valid. A shutdown ends in the state that belongs to its beginning,
+     * whatever has happened since. {@link #deliver} must be called afterwards.
+     */
+    public synchronized void moveTo(State next) {
+        if (next.hasCompletedShutdown()) {
+            change(next == State.ERROR ? State.PENDING_ERROR : State.PENDING_SHUTDOWN);
+            change(state == State.PENDING_ERROR ? State.ERROR : State.NOT_RUNNING);
+        } else {
+            change(next);
+        }
+    }
+
+    private void change(State next) {
+        if (state.isValidTransition(next)) {
+            undelivered.add(new Change(state, next));
+            state = next;
+        }
+    }
+
+    /** Notifies the listener of the changes in their order, unless another call is doing that. */
+    public void deliver() {
+        for (Change change = claim(); change != null; change = claim()) {
+            try {
+                StateListener target = listener;
+                if (target != null) {
+                    target.onChange(change.to(), change.from());
+                }
+            } catch (RuntimeException e) {
+                // The thread may be in the middle of its shutdown, which must be completed.
+                log.error("The state listener has failed on the change from {} to {}", change.from(), change.to(), e);
+            } finally {
+                release();
+            }
+        }
+    }
+
+    private synchronized @Nullable Change claim() {
+        if (isDelivering || undelivered.isEmpty()) {
+            return null;
+        }
+        isDelivering = true;
+        return undelivered.poll();
+    }
+
+    private synchronized void release() {
+        isDelivering = false;
+    }
+}
