@@ -8,6 +8,8 @@ import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.WithoutFlush;
 import io.splashdam.engine.operator.table.Aggregate;
 import io.splashdam.engine.operator.table.TableRequirements;
+import io.splashdam.engine.operator.window.WindowedChanges;
+import io.splashdam.engine.time.Emit;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.CogroupedKStream;
@@ -21,12 +23,14 @@ import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.TimeWindowedCogroupedKStream;
 import io.splashdam.streams.kstream.Window;
+import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.Windows;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -93,19 +97,38 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
     @Override
     public <W extends Window> TimeWindowedCogroupedKStream<K, A> windowedBy(Windows<W> windows) {
         Objects.requireNonNull(windows, "windows can't be null");
-        return new DslCogroupTimeWindows<>(graph, this, new WindowCut.Fixed(windows));
+        return new DslCogroupTimeWindows<>(this, new WindowCut.Fixed(windows));
     }
 
     @Override
     public TimeWindowedCogroupedKStream<K, A> windowedBy(SlidingWindows windows) {
         Objects.requireNonNull(windows, "slidingWindows can't be null");
-        return new DslCogroupTimeWindows<>(graph, this, new WindowCut.Sliding(windows));
+        return new DslCogroupTimeWindows<>(this, new WindowCut.Sliding(windows));
     }
 
     @Override
     public SessionWindowedCogroupedKStream<K, A> windowedBy(SessionWindows windows) {
         Objects.requireNonNull(windows, "sessionWindows can't be null");
-        return new DslCogroupSessions<>(graph, this, windows);
+        return new DslCogroupSessions<>(this, new WindowCut.Sessions(windows));
+    }
+
+    /** Adds a windowed aggregation, whose operator for each stream is created by {@code fold}. */
+    KTable<Windowed<K>, A> windowed(
+            WindowCut windows,
+            @Nullable Named named,
+            Materialized<K, A, ?> materialized,
+            BiFunction<StoredWindows<K, A>, Aggregator<Object, @Nullable Object, @Nullable Object>, OperatorFactory>
+                    fold) {
+        StoredWindows<K, A> store = new StoredWindows<>(
+                windows,
+                materialized,
+                graph.storeName(materialized.named(), AGGREGATE),
+                keySerde(materialized),
+                materialized.valueSerde(),
+                new WindowedChanges(Emit.ON_WINDOW_UPDATE, new TableRequirements()));
+        graph.builder().addStore(store.spec(), store.serdes());
+        String merge = merged(named, store.name(), store.keys(), add -> fold.apply(store, add));
+        return store.table(graph, merge, materialized.named() != null);
     }
 
     /** Adds an operator per stream, all with the store, and a node behind them, which is answered. */

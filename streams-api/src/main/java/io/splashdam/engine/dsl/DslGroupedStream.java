@@ -195,7 +195,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     @Override
     public SessionWindowedKStream<K, V> windowedBy(SessionWindows windows) {
         Objects.requireNonNull(windows, "windows can't be null");
-        return new DslSessions<>(this, windows, Emit.ON_WINDOW_UPDATE, null);
+        return new DslSessions<>(this, new WindowCut.Sessions(windows), Emit.ON_WINDOW_UPDATE, null);
     }
 
     /** Hands what comes too late for the windows of an operator to who wants it. */

@@ -4,6 +4,7 @@ import static io.splashdam.engine.dsl.Arguments.UNNAMED;
 import static io.splashdam.engine.dsl.Arguments.given;
 
 import io.splashdam.engine.operator.PassThrough;
+import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.Suppress;
 import io.splashdam.engine.operator.table.TableMap;
 import io.splashdam.engine.operator.table.TableRegroup;
@@ -366,8 +367,10 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
                         new StoreSpec(kept, ValueLayout.PLAIN, buffer.isLogged())
                                 .withChangelogConfig(buffer.changelogConfig()),
                         new StoreSerdes(keySerde, valueSerde));
-        graph.add(new ProcessorNode(name, List.of(node), Suppress.of(kept, keySerde, valueSerde, plan), List.of(kept)));
-        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin));
+        AggregateStore held = new AggregateStore(kept, keySerde, valueSerde, false);
+        TableRequirements demand = new TableRequirements();
+        graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan, demand), List.of(kept)));
+        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, demand));
     }
 
     @Override

@@ -3,12 +3,12 @@ package io.splashdam.engine.dsl;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.join.TableTableJoin;
 import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.table.Suppress;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableTransform;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.operator.table.ValueTransform;
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.errors.TopologyException;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -48,7 +48,7 @@ interface TableOrigin {
     }
 
     /** A table that holds the changes of another one back. */
-    static TableOrigin suppressed(TableOrigin above) {
+    static TableOrigin suppressed(TableOrigin above, AggregateStore buffer, TableRequirements demand) {
         return new TableOrigin() {
             @Override
             public boolean sendOldValues(boolean isForced) {
@@ -57,8 +57,8 @@ interface TableOrigin {
 
             @Override
             public TableView view() {
-                throw new TopologyException("A table behind suppress() cannot be looked into by another operator;"
-                        + " join the table before it, or make it a stream with toStream()");
+                demand.requireStore();
+                return Suppress.view(buffer, above.view());
             }
 
             @Override

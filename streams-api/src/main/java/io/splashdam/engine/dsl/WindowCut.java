@@ -2,49 +2,100 @@ package io.splashdam.engine.dsl;
 
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.window.SessionAggregate;
 import io.splashdam.engine.operator.window.SlidingAggregate;
 import io.splashdam.engine.operator.window.WindowAggregate;
 import io.splashdam.engine.operator.window.WindowCount;
 import io.splashdam.engine.operator.window.WindowedChanges;
 import io.splashdam.engine.time.Emit;
+import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.UnlimitedWindows;
+import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.kstream.WindowedSerdes;
 import io.splashdam.streams.kstream.Windows;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
-/** How a {@link TimeWindowedKStream} cuts time: what windows there are, how long they must be kept, which operator fills them. */
+/** Specifies the windows of an aggregation: how long they are kept, and which operator fills them. Immutable. */
 sealed interface WindowCut {
-    /** Length of a window in milliseconds, for those who read its key. */
-    long sizeMs();
 
-    /** How long after its end a window may still change, in milliseconds. */
-    long graceMs();
+    /** Returns how long after its end a window may still change, in milliseconds. */
+    long openMs();
 
-    /** How long a window is needed behind stream time, in milliseconds. */
+    /** Returns how long a window is needed behind stream time, in milliseconds. */
     long neededMs();
 
-    /** What that is, for a message. */
+    /** Returns {@link #neededMs} in words, for a message. */
     String needs();
 
-    StoreShape shape(long retentionMs, Emit emit);
+    /**
+     * Returns the specification of the store.
+     *
+     * @throws IllegalArgumentException if these windows do not support the emit strategy
+     */
+    StoreSpec spec(String name, long retentionMs, Emit emit);
 
-    /** @throws TopologyException when these windows cannot leave so */
-    void check(Emit emit);
+    StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values);
+
+    <K> Serde<Windowed<K>> windowedSerde(Serde<K> keys);
 
     OperatorFactory count(AggregateStore store, WindowedChanges changes);
 
-    OperatorFactory aggregate(AggregateStore store, WindowedChanges changes, WindowAggregate.Folding folding);
+    OperatorFactory reduce(AggregateStore store, WindowedChanges changes, WindowAggregate.Fold reducer);
 
-    /** Tumbling, hopping or unlimited windows. */
-    record Fixed(Windows<?> windows) implements WindowCut {
+    private static Object increment(Object key, @Nullable Object value, @Nullable Object count) {
+        return count == null ? 1L : (Long) count + 1;
+    }
+
+    /** Windows that are stored by their start. */
+    sealed interface ByStart extends WindowCut {
+
+        /** Returns the length of a window that is read from a key, in milliseconds. */
+        long sizeMs();
+
+        OperatorFactory aggregate(AggregateStore store, WindowedChanges changes, WindowAggregate.Folding folding);
+
+        @Override
+        default StoreSpec spec(String name, long retentionMs, Emit emit) {
+            return new StoreSpec(name, ValueLayout.TIMESTAMPED, true, StoreShape.window(retentionMs, false));
+        }
+
+        @Override
+        default StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values) {
+            return new StoreSerdes(keys, values, sizeMs());
+        }
+
+        @Override
+        default <K> Serde<Windowed<K>> windowedSerde(Serde<K> keys) {
+            return WindowedSerdes.timeWindowedSerdeFrom(keys, sizeMs());
+        }
+
+        @Override
+        default OperatorFactory count(AggregateStore store, WindowedChanges changes) {
+            return aggregate(store, changes, new WindowAggregate.Folding(() -> 0L, WindowCut::increment));
+        }
+
+        @Override
+        default OperatorFactory reduce(AggregateStore store, WindowedChanges changes, WindowAggregate.Fold reducer) {
+            return aggregate(store, changes, new WindowAggregate.Folding(() -> null, reducer));
+        }
+    }
+
+    /** Tumbling, hopping or unlimited windows, or those of the application. */
+    record Fixed(Windows<?> windows) implements ByStart {
         @Override
         public long sizeMs() {
             return windows.size();
         }
 
         @Override
-        public long graceMs() {
+        public long openMs() {
             return windows.gracePeriodMs();
         }
 
@@ -60,23 +111,23 @@ sealed interface WindowCut {
         }
 
         @Override
-        public StoreShape shape(long retentionMs, Emit emit) {
-            return emit == Emit.ON_WINDOW_CLOSE && windows instanceof TimeWindows time
-                    ? StoreShape.windowByStart(retentionMs, time.advanceMs())
-                    : StoreShape.window(retentionMs, false);
-        }
-
-        @Override
-        public void check(Emit emit) {
-            if (emit == Emit.ON_WINDOW_CLOSE && !(windows instanceof TimeWindows)) {
-                throw new TopologyException("emitStrategy(onWindowClose()) needs windows that close: TimeWindows,"
-                        + " SlidingWindows or SessionWindows, but these are " + windows);
+        public StoreSpec spec(String name, long retentionMs, Emit emit) {
+            if (emit != Emit.ON_WINDOW_CLOSE) {
+                return ByStart.super.spec(name, retentionMs, emit);
             }
+            if (windows instanceof TimeWindows time) {
+                return new StoreSpec(
+                        name, ValueLayout.TIMESTAMPED, true, StoreShape.windowByStart(retentionMs, time.advanceMs()));
+            }
+            throw new IllegalArgumentException("ON_WINDOW_CLOSE strategy is only supported for TimeWindows and"
+                    + " SlidingWindows, but these are " + windows + "; use suppress()");
         }
 
         @Override
         public OperatorFactory count(AggregateStore store, WindowedChanges changes) {
-            return WindowCount.of(store, windows, changes);
+            return windows instanceof TimeWindows || windows instanceof UnlimitedWindows
+                    ? WindowCount.of(store, windows, changes)
+                    : ByStart.super.count(store, changes);
         }
 
         @Override
@@ -87,14 +138,14 @@ sealed interface WindowCut {
     }
 
     /** Windows that slide with the records. */
-    record Sliding(SlidingWindows windows) implements WindowCut {
+    record Sliding(SlidingWindows windows) implements ByStart {
         @Override
         public long sizeMs() {
             return windows.timeDifferenceMs();
         }
 
         @Override
-        public long graceMs() {
+        public long openMs() {
             return windows.gracePeriodMs();
         }
 
@@ -109,26 +160,68 @@ sealed interface WindowCut {
         }
 
         @Override
-        public StoreShape shape(long retentionMs, Emit emit) {
-            return StoreShape.window(retentionMs, false);
+        public OperatorFactory aggregate(
+                AggregateStore store, WindowedChanges changes, WindowAggregate.Folding folding) {
+            return SlidingAggregate.of(store, windows, changes, folding);
+        }
+    }
+
+    /** Windows that are separated by inactivity. */
+    record Sessions(SessionWindows windows) implements WindowCut {
+        @Override
+        public long openMs() {
+            return windows.inactivityGap() + windows.gracePeriodMs();
         }
 
         @Override
-        public void check(Emit emit) {}
+        public long neededMs() {
+            return openMs();
+        }
 
+        @Override
+        public String needs() {
+            return "its session inactivity gap plus the grace period";
+        }
+
+        @Override
+        public StoreSpec spec(String name, long retentionMs, Emit emit) {
+            return new StoreSpec(name, ValueLayout.PLAIN, true, StoreShape.session(retentionMs));
+        }
+
+        @Override
+        public StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values) {
+            return new StoreSerdes(keys, values);
+        }
+
+        @Override
+        public <K> Serde<Windowed<K>> windowedSerde(Serde<K> keys) {
+            return WindowedSerdes.sessionWindowedSerdeFrom(keys);
+        }
+
+        // The second session of a merge always has a value.
+        @SuppressWarnings("NullAway")
         @Override
         public OperatorFactory count(AggregateStore store, WindowedChanges changes) {
             return aggregate(
                     store,
                     changes,
-                    new WindowAggregate.Folding(
-                            () -> 0L, (key, value, count) -> count == null ? 1L : (Long) count + 1));
+                    new SessionAggregate.Folds(
+                            () -> 0L,
+                            WindowCut::increment,
+                            (key, one, other) -> one == null ? other : (Long) one + (Long) other));
         }
 
         @Override
-        public OperatorFactory aggregate(
-                AggregateStore store, WindowedChanges changes, WindowAggregate.Folding folding) {
-            return SlidingAggregate.of(store, windows, changes, folding);
+        public OperatorFactory reduce(AggregateStore store, WindowedChanges changes, WindowAggregate.Fold reducer) {
+            return aggregate(
+                    store,
+                    changes,
+                    new SessionAggregate.Folds(
+                            () -> null, reducer, (key, one, other) -> reducer.apply(key, other, one)));
+        }
+
+        OperatorFactory aggregate(AggregateStore store, WindowedChanges changes, SessionAggregate.Folds folds) {
+            return SessionAggregate.of(store, windows, changes, folds);
         }
     }
 }

@@ -45,7 +45,7 @@ public interface Suppressed<K> {
         /** Sets the maximum number of keys. */
         B withMaxRecords(long count);
 
-        /** Sets the maximum size of keys, values and headers in bytes. */
+        /** Sets the maximum size in bytes. It includes keys, values, headers, and 28 bytes and the topic for each key. */
         B withMaxBytes(long bytes);
 
         /** Removes the limits. */

@@ -13,6 +13,8 @@ public final class DslPrograms {
     public static Map<String, List<String>> observe() {
         Map<String, Supplier<List<String>>> programs = new LinkedHashMap<>();
         DeprecatedPrograms.observe(programs);
+        OwnWindowPrograms.observe(programs);
+        SuppressPrograms.observe(programs);
         Map<String, List<String>> seen = new LinkedHashMap<>();
         programs.forEach((name, program) -> {
             try {

@@ -14,6 +14,8 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Window;
+import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.Windows;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -94,12 +96,12 @@ public final class WindowAggregate implements Operator {
         for (int row = from; row < to; row++) {
             in.currentRow(row);
             for (int i = slots.from(row); i < slots.to(row); i++) {
-                update(in, row, slots.slot(i));
+                update(in, row, slots.slot(i), slots.ownWindow(i));
             }
         }
     }
 
-    private void update(RecordBatch in, int row, int slot) {
+    private void update(RecordBatch in, int row, int slot, @Nullable Window own) {
         KeyValueStore store = table.store();
         long timestampMs = in.timestampMs(row);
         Object aggregate = null;
@@ -128,7 +130,11 @@ public final class WindowAggregate implements Operator {
             SerdeMismatch.write(valueSerde, next, value);
             store.put(slot, value.array(), 0, value.size());
         }
-        table.changed(slot, timestampMs, in, row);
+        if (own == null) {
+            table.changed(slot, timestampMs, in, row);
+        } else {
+            table.changed(new Windowed<>(key, own), slot, timestampMs, in, row);
+        }
     }
 
     @Override

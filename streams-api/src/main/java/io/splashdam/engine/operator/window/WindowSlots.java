@@ -6,8 +6,11 @@ import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.UnlimitedWindows;
+import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windows;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,12 @@ final class WindowSlots {
     private final long advanceMs;
     /** The start of an unlimited window, or -1 for all other windows. */
     private final long startMs;
+
+    /** The windows if the application has defined them, or null for the built-in ones. */
+    private final @Nullable Windows<?> own;
+
+    /** The application's window for each of {@link #slots}. */
+    private final List<Window> ownWindows = new ArrayList<>();
 
     private final TaskProgress taskProgress;
     private final LateRecords late;
@@ -44,6 +53,7 @@ final class WindowSlots {
         this.graceMs = windows.gracePeriodMs();
         this.advanceMs = windows instanceof TimeWindows time ? time.advanceMs() : Long.MAX_VALUE;
         this.startMs = windows instanceof UnlimitedWindows unlimited ? unlimited.startMs() : -1;
+        this.own = windows instanceof TimeWindows || windows instanceof UnlimitedWindows ? null : windows;
         this.late = late;
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
@@ -114,6 +124,7 @@ final class WindowSlots {
      */
     void find(RecordBatch in, int from, int to) {
         count = 0;
+        ownWindows.clear();
         restoreTime();
         if (ends.length < to) {
             ends = new int[to];
@@ -154,6 +165,11 @@ final class WindowSlots {
         long timestampMs = in.timestampMs(row);
         streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
         table.readKey(in, row);
+        if (own != null) {
+            in.currentRow(row);
+            own.windowsFor(timestampMs).forEach(this::addOwn);
+            return;
+        }
         if (startMs >= 0) {
             if (timestampMs >= startMs) {
                 add(startMs);
@@ -167,6 +183,14 @@ final class WindowSlots {
             if (!isOpen || !add(start)) {
                 late.addMissedWindow(start, end);
             }
+        }
+    }
+
+    private void addOwn(long windowStartMs, Window window) {
+        if (window.end() > closedUpToMs() && add(windowStartMs)) {
+            ownWindows.add(window);
+        } else {
+            late.addMissedWindow(windowStartMs, window.end());
         }
     }
 
@@ -198,5 +222,11 @@ final class WindowSlots {
 
     int slot(int index) {
         return slots[index];
+    }
+
+    /** Returns the window of a slot if the application has defined it, or null for a built-in window. */
+    @Nullable
+    Window ownWindow(int index) {
+        return own == null ? null : ownWindows.get(index);
     }
 }

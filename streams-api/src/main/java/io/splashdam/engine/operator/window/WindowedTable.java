@@ -13,6 +13,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.kstream.Windowed;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -182,6 +183,21 @@ final class WindowedTable {
         }
     }
 
+    /** Like {@link #changed}, for a window of the application's own, which cannot be read from the key's bytes. */
+    void changed(Windowed<?> windowed, int slot, long timestampMs, RecordBatch in, int row) {
+        if (isCaching) {
+            return;
+        }
+        out.keys().addObject(windowed);
+        addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
+        addValue(slot, true);
+        out.endRow(timestampMs, in.origin(row));
+        out.setLastHeaders(in.headers(row));
+        if (out.isFull()) {
+            forward();
+        }
+    }
+
     /** Like {@link #changed}, but without headers. Kafka Streams forwards sessions without headers as well. */
     void changedWithoutHeaders(int slot, long timestampMs, RecordBatch in, int row) {
         if (!isCaching) {
@@ -278,20 +294,24 @@ final class WindowedTable {
         byte[] arena = store.arena();
         int at = store.keyAt(slot) + keyFrontBytes;
         int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
-        int valueAt = store.valueAt(slot) + valueFrontBytes;
-        int valueLength = store.valueLength(slot) - valueFrontBytes;
         if (isCopied) {
             out.keys().addBytes(arena, at, length);
         } else {
             out.keys().addSlice(at, length);
         }
+        addValue(slot, isCopied);
+        out.endRow(timestampMs, origin);
+    }
+
+    private void addValue(int slot, boolean isCopied) {
+        int valueAt = store.valueAt(slot) + valueFrontBytes;
+        int valueLength = store.valueLength(slot) - valueFrontBytes;
         if (!store.isPresent(slot)) {
             out.values().addNull();
         } else if (isCopied) {
-            out.values().addBytes(arena, valueAt, valueLength);
+            out.values().addBytes(store.arena(), valueAt, valueLength);
         } else {
             out.values().addSlice(valueAt, valueLength);
         }
-        out.endRow(timestampMs, origin);
     }
 }

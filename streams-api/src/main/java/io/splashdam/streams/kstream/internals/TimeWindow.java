@@ -3,7 +3,7 @@ package io.splashdam.streams.kstream.internals;
 import io.splashdam.streams.kstream.Window;
 
 /** Represents a window of a fixed size. Its start is inclusive and its end is exclusive. */
-public final class TimeWindow extends Window {
+public class TimeWindow extends Window {
     /** Creates a window. Times are in milliseconds since 1970. */
     public TimeWindow(long startMs, long endMs) {
         super(startMs, endMs);

@@ -1,0 +1,47 @@
+package io.splashdam.engine.dsl;
+
+import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.table.TableView;
+import io.splashdam.engine.operator.window.WindowedChanges;
+import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Windowed;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the store of a windowed aggregation before it is part of the graph. Immutable. */
+record StoredWindows<K, A>(
+        WindowCut windows,
+        Materialized<K, A, ?> materialized,
+        String name,
+        @Nullable Serde<K> keys,
+        @Nullable Serde<A> values,
+        WindowedChanges changes) {
+
+    AggregateStore kept() {
+        return new AggregateStore(name, keys, values, materialized.isCached());
+    }
+
+    StoreSpec spec() {
+        long retentionMs = MaterializedStores.retentionMs(materialized, windows.neededMs(), name, windows.needs());
+        return MaterializedStores.logged(materialized, windows.spec(name, retentionMs, changes.emit()));
+    }
+
+    StoreSerdes serdes() {
+        return windows.serdes(keys, values);
+    }
+
+    /** Returns the table whose changes a node forwards. */
+    KTable<Windowed<K>, A> table(Graph graph, String node, boolean isQueryable) {
+        Serde<Windowed<K>> windowed = keys == null ? null : windows.windowedSerde(keys);
+        return new DslTable<>(
+                graph,
+                node,
+                windowed,
+                values,
+                isQueryable ? name : null,
+                TableOrigin.windowed(TableView.ofWindows(kept(), windowed), changes.requirements(), windows.openMs()));
+    }
+}
