@@ -2,8 +2,11 @@ package io.splashdam.state;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +37,7 @@ public final class KeyValueStore {
     private final int index;
     private final StateBackend backend;
     private final long maxCacheBytes;
-    private final StoreCache cache = new StoreCache();
+    private final StoreCache cache;
     private final StoreSegments storeSegments;
 
     /** The slots that are not in the backend yet, by key. */
@@ -46,11 +49,17 @@ public final class KeyValueStore {
     private final @Nullable VersionChanges versionChanges;
     private volatile boolean isOpen = true;
     private @Nullable Expiry expiry;
+    private @Nullable InputPosition inputPosition;
+    private final Map<Integer, byte[]> deletionHeaders = new HashMap<>();
+    private byte @Nullable [] nextDeletionHeaders;
+    private boolean allowsCommittedReads;
+    private boolean isReadingCommitted;
     private byte @Nullable [] deletedBelow;
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
 
     KeyValueStore(StoreSpec spec, int index, StateBackend backend, long maxCacheBytes) {
+        this.cache = maxCacheBytes == 0 ? StoreCache.smallest() : new StoreCache();
         this.spec = spec;
         this.index = index;
         this.backend = backend;
@@ -111,6 +120,45 @@ public final class KeyValueStore {
         expiry = chosen;
     }
 
+    /** Returns the input that the store reflects, or null if the store does not belong to a task. */
+    public @Nullable InputPosition inputPosition() {
+        return inputPosition;
+    }
+
+    /** Sets the object that reports which input the store reflects. */
+    public void setInputPosition(InputPosition position) {
+        inputPosition = position;
+    }
+
+    /** Makes {@link #readCommitted} hide uncommitted changes. Must be called before the first change. */
+    public void allowCommittedReads() {
+        allowsCommittedReads = true;
+        keepCommittedValues();
+    }
+
+    /** Returns true if {@link #allowCommittedReads} has been called. */
+    public boolean allowsCommittedReads() {
+        return allowsCommittedReads;
+    }
+
+    /**
+     * Runs a query that does not see the changes since the last commit began, if {@link #allowCommittedReads} has been
+     * called. The query must not use slots.
+     */
+    public <R> R readCommitted(Function<KeyValueStore, R> query) {
+        if (spec.shape().kind() != StoreShape.Kind.KEY_VALUE) {
+            // The segments are read once, and must include the uncommitted entries.
+            storeSegments.last();
+        }
+        boolean before = isReadingCommitted;
+        isReadingCommitted = allowsCommittedReads;
+        try {
+            return query.apply(this);
+        } finally {
+            isReadingCommitted = before;
+        }
+    }
+
     /** Returns the value of a key, or null if there is none. */
     public byte @Nullable [] get(byte[] key) {
         return expiry == null ? value(key) : expiry.withoutExpired(value(key));
@@ -121,7 +169,14 @@ public final class KeyValueStore {
         if (slot < 0 || cache.valueLength(slot) == StoreCache.UNKNOWN) {
             return backend.get(index, key, 0, key.length);
         }
-        return cache.valueLength(slot) == StoreCache.ABSENT ? null : cache.value(slot);
+        return slotValue(slot);
+    }
+
+    private byte @Nullable [] slotValue(int slot) {
+        if (isReadingCommitted) {
+            return committedValue(slot);
+        }
+        return cache.valueLength(slot) < 0 ? null : cache.value(slot);
     }
 
     /** Sets the value of a key. */
@@ -206,8 +261,7 @@ public final class KeyValueStore {
 
     private NavigableMap<byte[], byte @Nullable []> unwrittenBetween(byte @Nullable [] from, byte @Nullable [] to) {
         NavigableMap<byte[], byte @Nullable []> between = new TreeMap<>(Arrays::compareUnsigned);
-        slotsBetween(from, to)
-                .forEach((key, slot) -> between.put(key, cache.valueLength(slot) < 0 ? null : cache.value(slot)));
+        slotsBetween(from, to).forEach((key, slot) -> between.put(key, slotValue(slot)));
         return between;
     }
 
@@ -378,6 +432,20 @@ public final class KeyValueStore {
     /** Deletes the value of a slot. */
     public void delete(int slot) {
         cache.delete(slot);
+        if (nextDeletionHeaders != null) {
+            deletionHeaders.put(slot, nextDeletionHeaders);
+            nextDeletionHeaders = null;
+        }
+    }
+
+    /** Sets the {@link StoredHeaders} for the changelog record of the next deletion. */
+    public void setNextDeletionHeaders(byte[] headers) {
+        nextDeletionHeaders = headers;
+    }
+
+    /** Returns the {@link StoredHeaders} with which a changed slot was deleted, or null if there were none. */
+    public byte @Nullable [] deletionHeaders(int slot) {
+        return deletionHeaders.get(slot);
     }
 
     /** Returns the number of keys that have changed since the last commit. */
@@ -446,6 +514,7 @@ public final class KeyValueStore {
     void onCommitted() {
         load();
         cache.clearDirty();
+        deletionHeaders.clear();
         clearVersionChanges();
     }
 

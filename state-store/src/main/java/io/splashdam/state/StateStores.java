@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Holds the stores of one task, which commit together.
@@ -18,7 +19,8 @@ import java.util.Map;
  * the heap, so an early write would have no advantage. A key that changes in each commit is therefore written only
  * once. After a crash, lost changes are restored from the changelog.
  *
- * <p>Owned by the task's thread.
+ * <p>Owned by the task's thread. While the stores are only restored, other threads may call {@link #readRestored}. The
+ * lock of this object keeps them from seeing a write in progress.
  */
 public final class StateStores implements AutoCloseable {
     /**
@@ -176,6 +178,17 @@ public final class StateStores implements AutoCloseable {
         backend.checkpoint(directory);
     }
 
+    /**
+     * Runs a query on what has been restored so far. May be called by any thread, but only until a task uses the stores
+     * or they are closed.
+     */
+    public synchronized <R> R readRestored(String store, Function<KeyValueStore, R> query) {
+        int index = indexOf(store);
+        // A store remembers its segments, which a later restoration would make wrong. Each query therefore gets its
+        // own.
+        return query.apply(new KeyValueStore(stores.get(index).spec(), index, backend, 0));
+    }
+
     /** Begins a write that restores entries directly in the backend. There may be no uncommitted changes. */
     public StateWrite restoreWrite() {
         return backend.write();
@@ -215,7 +228,7 @@ public final class StateStores implements AutoCloseable {
     }
 
     /** Deletes all entries of a store, so that it can be restored from the beginning. */
-    public void discard(String store) {
+    public synchronized void discard(String store) {
         int index = indexOf(store);
         backend.discard(index);
         stores.get(index).clear();

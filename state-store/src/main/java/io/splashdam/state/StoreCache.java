@@ -75,6 +75,11 @@ final class StoreCache {
         this(2 * FIRST_SLOTS, FIRST_SLOTS << SLOT_SHIFT, FIRST_ARENA_BYTES);
     }
 
+    /** Returns an instance for a store that is only read. */
+    static StoreCache smallest() {
+        return new StoreCache(4, 1 << SLOT_SHIFT, 0);
+    }
+
     private StoreCache(int tableSize, int fieldCount, int arenaBytes) {
         table = new long[tableSize];
         fields = new int[fieldCount];

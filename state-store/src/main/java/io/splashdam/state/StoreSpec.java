@@ -39,6 +39,20 @@ public record StoreSpec(
         return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen);
     }
 
+    /** Returns a copy whose values have headers. Versioned stores do not support them, and remain unchanged. */
+    public StoreSpec withHeaders() {
+        return shape.kind() == StoreShape.Kind.VERSIONED
+                ? this
+                : new StoreSpec(name, layout.withHeaders(), isLogged, shape, changelogConfig, type);
+    }
+
+    /** Returns true if the value of a stored key has headers. The times that are stored beside the entries have none. */
+    public boolean hasHeadersAt(byte[] key, int at, int length) {
+        int prefixBytes = shape.prefixBytes();
+        return layout.hasHeaders()
+                && (prefixBytes == 0 || !StoreShape.isTimeKey(key, at + prefixBytes, length - prefixBytes));
+    }
+
     /** Returns a copy with other changelog settings. */
     public StoreSpec withChangelogConfig(Map<String, String> config) {
         return new StoreSpec(name, layout, isLogged, shape, config, type);
@@ -57,7 +71,7 @@ public record StoreSpec(
                     "Expected a store name of letters, digits, '.', '_' and '-', at most 200,"
                             + " not beginning with '__', but found '" + name + "'");
         }
-        if (shape.isExpiring() && layout != ValueLayout.TIMESTAMPED) {
+        if (shape.isExpiring() && !layout.hasTimestamp()) {
             throw new IllegalArgumentException("Expected values with timestamps in store " + name
                     + ", because its entries have a time to live, but they have none");
         }

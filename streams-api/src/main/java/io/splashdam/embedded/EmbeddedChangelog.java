@@ -99,6 +99,9 @@ final class EmbeddedChangelog implements ChangelogReader {
             if (record.offset() >= fromOffset && record.hasKey()) {
                 byte[] bytes = record.buffer().array();
                 int shift = record.buffer().arrayOffset();
+                if (sink.needsHeaders()) {
+                    record.headers().forEach(header -> sink.acceptHeader(header.key(), header.value()));
+                }
                 sink.accept(
                         record.timestampMs(),
                         bytes,

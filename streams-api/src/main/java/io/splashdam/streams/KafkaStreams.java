@@ -17,12 +17,14 @@ import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
-import io.splashdam.streams.errors.StreamsRebalancingException;
+import io.splashdam.streams.errors.StreamsStoppedException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
+import io.splashdam.streams.query.StateQueryRequest;
+import io.splashdam.streams.query.StateQueryResult;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -324,18 +326,29 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Returns a read-only view of the partitions of a store that this instance has.
+     * Returns a read-only view of the partitions of a store that this instance has. Each call of the view finds them anew,
+     * and throws an {@link InvalidStateStoreException} if there are none, or stores are being restored.
      *
-     * @throws InvalidStateStoreException if the application has not been started, stores are being restored, or there
-     *     is no such store
+     * @throws InvalidStateStoreException if the application has not been started, or there is no such store
      */
     public <T> T store(StoreQueryParameters<T> storeQueryParameters) {
-        State now = expectStarted();
-        if (now == State.REBALANCING && !app.running().hasGlobalStore(storeQueryParameters.storeName())) {
-            throw new StreamsRebalancingException("Store " + storeQueryParameters.storeName()
-                    + " cannot be asked while stores are restored or change hands; ask again");
+        expectStarted();
+        StoreQueries.expectStore(app.topology(), storeQueryParameters.storeName());
+        return app.queries(storeQueryParameters.storeName()).view(storeQueryParameters);
+    }
+
+    /**
+     * Runs a query on the partitions of a store that this instance has, including standbys (KIP-796).
+     *
+     * @throws InvalidStateStoreException if there is no such store, or the application has not been started or has stopped
+     */
+    public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
+        StoreQueries.expectStore(app.topology(), request.getStoreName());
+        if (state().hasStartedOrFinishedShuttingDown()) {
+            throw new StreamsStoppedException("The application is " + state() + " and cannot answer queries any more");
         }
-        return StoreQueries.view(app, storeQueryParameters);
+        expectStarted();
+        return app.queries(request.getStoreName()).run(request);
     }
 
     private State expectStarted() {

@@ -9,6 +9,7 @@ import io.splashdam.engine.app.InstanceContext;
 import io.splashdam.engine.app.KafkaExceptions;
 import io.splashdam.engine.app.QueryableStore;
 import io.splashdam.engine.app.StoreOwner;
+import io.splashdam.engine.app.StoreQueries;
 import io.splashdam.engine.app.WindowedQueries;
 import io.splashdam.engine.runtime.EndOffsetCheck;
 import io.splashdam.engine.runtime.Exchange;
@@ -22,7 +23,6 @@ import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.topology.ProcessorTopology;
-import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;
@@ -665,19 +665,25 @@ public final class StreamsApp implements AutoCloseable {
 
     /** Returns a store of any kind with its codecs, like {@link #store}. */
     public AskedStore asked(String name) {
-        StoreSerdes chosen = topology.storeSerdes(name);
-        String topic = topology.storeTopic(config.applicationId(), name);
-        return new AskedStore(
-                name,
-                owner(name),
-                Codecs.forStore(
-                        config.serdes().key(name, chosen.key() != null ? chosen.key() : config.defaultKeySerde()),
-                        topic),
-                Codecs.forStore(
-                        config.serdes()
-                                .value(name, chosen.value() != null ? chosen.value() : config.defaultValueSerde()),
-                        topic),
-                chosen.windowSizeMs());
+        long windowSizeMs = topology.storeSerdes(name).windowSizeMs();
+        return new AskedStore(name, owner(name), keyCodec(name), valueCodec(name), windowSizeMs);
+    }
+
+    private Codec<?> keyCodec(String store) {
+        return Codecs.forStore(
+                config.serdes().key(store, topology.storeSerdes(store).key()),
+                topology.storeTopic(config.applicationId(), store));
+    }
+
+    private Codec<?> valueCodec(String store) {
+        return Codecs.forStoreValues(
+                config.serdes().value(store, topology.storeSerdes(store).value()),
+                topology.storeTopic(config.applicationId(), store),
+                topology.hasHeaders(store));
+    }
+
+    StoreQueries queries(String store) {
+        return new StoreQueries(started(), store, keyCodec(store), valueCodec(store), config.given());
     }
 
     /** Returns the topology that the application runs. */

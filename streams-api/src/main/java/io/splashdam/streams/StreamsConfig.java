@@ -1,11 +1,13 @@
 package io.splashdam.streams;
 
 import io.splashdam.engine.app.Artifact;
+import io.splashdam.engine.stores.QuerySettings;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.Map;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -111,6 +113,11 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
         Serde<?> serde = getConfiguredInstance(key, Serde.class);
         serde.configure(originals(), isKey);
         return serde;
+    }
+
+    /** Returns the isolation level of interactive queries that do not choose one. */
+    public IsolationLevel defaultInteractiveQueryIsolationLevel() {
+        return QuerySettings.defaultLevel(values());
     }
 
     /** Creates and configures the default timestamp extractor. */

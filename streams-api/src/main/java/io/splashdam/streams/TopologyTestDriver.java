@@ -30,9 +30,13 @@ import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionStore;
+import io.splashdam.streams.state.SessionStoreWithHeaders;
 import io.splashdam.streams.state.TimestampedKeyValueStore;
+import io.splashdam.streams.state.TimestampedKeyValueStoreWithHeaders;
 import io.splashdam.streams.state.TimestampedWindowStore;
+import io.splashdam.streams.state.TimestampedWindowStoreWithHeaders;
 import io.splashdam.streams.state.ValueAndTimestamp;
+import io.splashdam.streams.state.ValueTimestampHeaders;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.WindowStore;
 import java.io.Closeable;
@@ -329,7 +333,7 @@ public class TopologyTestDriver implements Closeable {
     /** Returns a key-value store with the timestamps of its values. */
     @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
     public <K, V> KeyValueStore<K, ValueAndTimestamp<V>> getTimestampedKeyValueStore(String name) {
-        return (TimestampedKeyValueStore<K, V>) view(name, StoreViews::of);
+        return (TimestampedKeyValueStore<K, V>) view(name, StoreViews::timestamped);
     }
 
     /** Returns a versioned store. */
@@ -345,12 +349,37 @@ public class TopologyTestDriver implements Closeable {
     /** Returns a window store with the timestamps of its values. */
     @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
     public <K, V> WindowStore<K, ValueAndTimestamp<V>> getTimestampedWindowStore(String name) {
-        return (TimestampedWindowStore<K, V>) view(name, StoreViews::of);
+        return (TimestampedWindowStore<K, V>) view(name, StoreViews::timestamped);
     }
 
     /** Returns a session store. */
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
         return getStateStore(name);
+    }
+
+    /** Returns a key-value store with headers, or null if the store is of another kind. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> @Nullable KeyValueStore<K, ValueTimestampHeaders<V>> getTimestampedKeyValueStoreWithHeaders(
+            String name) {
+        return view(name, StoreViews::of) instanceof TimestampedKeyValueStoreWithHeaders<?, ?> store
+                ? (TimestampedKeyValueStoreWithHeaders<K, V>) store
+                : null;
+    }
+
+    /** Returns a window store with headers, or null if the store is of another kind. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> @Nullable WindowStore<K, ValueTimestampHeaders<V>> getTimestampedWindowStoreWithHeaders(String name) {
+        return view(name, StoreViews::of) instanceof TimestampedWindowStoreWithHeaders<?, ?> store
+                ? (TimestampedWindowStoreWithHeaders<K, V>) store
+                : null;
+    }
+
+    /** Returns a session store with headers, or null if the store is of another kind. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> @Nullable SessionStoreWithHeaders<K, V> getSessionStoreWithHeaders(String name) {
+        return view(name, StoreViews::of) instanceof SessionStoreWithHeaders<?, ?> store
+                ? (SessionStoreWithHeaders<K, V>) store
+                : null;
     }
 
     /** One of the ways to see a store in {@link StoreViews}. */
@@ -369,7 +398,10 @@ public class TopologyTestDriver implements Closeable {
         return view.of(
                 store(name),
                 Codecs.forStore(serdes.key(name, chosen.key()), topology.storeTopic(config.applicationId(), name)),
-                Codecs.forStore(serdes.value(name, chosen.value()), topology.storeTopic(config.applicationId(), name)),
+                Codecs.forStoreValues(
+                        serdes.value(name, chosen.value()),
+                        topology.storeTopic(config.applicationId(), name),
+                        topology.hasHeaders(name)),
                 chosen.windowSizeMs(),
                 () -> {});
     }

@@ -1,5 +1,7 @@
 package io.splashdam.state.changelog;
 
+import org.jspecify.annotations.Nullable;
+
 /** Reads one partition of a changelog to restore a store. */
 public interface ChangelogReader extends AutoCloseable {
     /** Returned by {@link #read} if the requested records have been deleted in the meantime. */
@@ -47,6 +49,14 @@ public interface ChangelogReader extends AutoCloseable {
     /** Receives records. The arrays are valid during the call only. */
     @FunctionalInterface
     interface RecordReceiver {
+        /** Returns true if {@link #acceptHeader} must be called. */
+        default boolean needsHeaders() {
+            return false;
+        }
+
+        /** Called for each header of a record, before {@link #accept}. */
+        default void acceptHeader(String key, byte @Nullable [] value) {}
+
         /**
          * Called for each record.
          *

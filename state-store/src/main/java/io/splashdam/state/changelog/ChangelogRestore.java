@@ -6,8 +6,10 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StateWrite;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.ValueLayout;
+import io.splashdam.state.StoredHeaders;
 import io.splashdam.state.VersionedStore;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Restores a store from its changelog. Owned by the task's thread. */
@@ -27,6 +29,7 @@ public final class ChangelogRestore {
 
     private final ByteSink value = new ByteSink(256);
     private final KeyCheck keys;
+    private final Receiver receiver = new Receiver();
     private StateWrite write;
     private long records;
 
@@ -91,7 +94,7 @@ public final class ChangelogRestore {
     private boolean replay(ChangelogReader changelog, long from, long to) {
         long next = from;
         while (next < to) {
-            long read = changelog.read(next, this::apply);
+            long read = changelog.read(next, receiver);
             if (read == ChangelogReader.DELETED) {
                 writeUpTo(next);
                 return false;
@@ -115,7 +118,10 @@ public final class ChangelogRestore {
             stores.addRestored(store.name(), write);
         }
         write.position(index, position, nowMs);
-        write.apply();
+        // Other threads may be reading; see StateStores.readRestored.
+        synchronized (stores) {
+            write.apply();
+        }
         if (versions != null) {
             stores.onRestored(store.name());
         }
@@ -149,10 +155,38 @@ public final class ChangelogRestore {
             return;
         }
         value.clear();
-        if (store.spec().layout() == ValueLayout.TIMESTAMPED) {
+        if (store.spec().layout().hasTimestamp()) {
             value.writeLong(timestampMs);
+        }
+        if (store.spec().hasHeadersAt(key, keyAt, keyLength)) {
+            StoredHeaders.write(receiver.headers, HeaderEntry::key, HeaderEntry::value, value);
         }
         value.write(bytes, valueAt, valueLength);
         write.put(index, key, keyAt, keyLength, value.array(), 0, value.size());
+    }
+
+    // Headers are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record HeaderEntry(String key, byte @Nullable [] value) {}
+
+    private final class Receiver implements ChangelogReader.RecordReceiver {
+        private final List<HeaderEntry> headers = new ArrayList<>();
+
+        @Override
+        public boolean needsHeaders() {
+            return store.spec().layout().hasHeaders();
+        }
+
+        @Override
+        public void acceptHeader(String key, byte @Nullable [] bytes) {
+            headers.add(new HeaderEntry(key, bytes));
+        }
+
+        @Override
+        public void accept(
+                long timestampMs, byte[] key, int keyAt, int keyLength, byte[] bytes, int valueAt, int valueLength) {
+            apply(timestampMs, key, keyAt, keyLength, bytes, valueAt, valueLength);
+            headers.clear();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.splashdam.engine.app;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.EngineConfig;
+import io.splashdam.engine.runtime.FollowedStores;
 import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.runtime.StoreOpener;
@@ -34,6 +35,7 @@ final class AppStores implements StoreOpener {
     private final StateRestoreListener restoreListener;
     private final Supplier<@Nullable GlobalStores> globals;
     private final StorePositions positions = new StorePositions();
+    private final FollowedStores followed = new FollowedStores();
 
     /** @param globals returns null if the topology has no global stores */
     AppStores(
@@ -108,6 +110,11 @@ final class AppStores implements StoreOpener {
     @Override
     public Map<String, String> changelogSettings() {
         return config.topicSettings();
+    }
+
+    @Override
+    public FollowedStores followed() {
+        return followed;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.splashdam.engine.runtime.Election;
 import io.splashdam.engine.runtime.Engine;
 import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.FollowedStores;
 import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.GlobalStreamThread;
 import io.splashdam.engine.runtime.GroupLayout;
@@ -369,6 +370,24 @@ public final class AppThreads {
         return lags;
     }
 
+    /** Returns the stores of standby tasks and of tasks that are being restored. Thread-safe. */
+    FollowedStores followedStores() {
+        AppStores open = stores;
+        return open == null ? new FollowedStores() : open.followed();
+    }
+
+    /** Returns a global store, or null if there is none with this name or it has not been opened. Thread-safe. */
+    @Nullable
+    SharedStore globalStore(String name) {
+        GlobalStores all = globals;
+        return all == null ? null : all.store(name);
+    }
+
+    /** Returns the number of tasks of a sub-topology. Thread-safe. */
+    int partitionCount(int subTopology) {
+        return planned().partitions().getOrDefault(subTopology, 0);
+    }
+
     /** Returns the topology that the application runs. Thread-safe. */
     public ProcessorTopology topology() {
         return topology;
@@ -399,12 +418,6 @@ public final class AppThreads {
         if (all != null && globalStreamThread != null) {
             all.awaitFilled();
         }
-    }
-
-    /** Returns true if there is a global store of this name, and it has been opened. Thread-safe. */
-    public boolean hasGlobalStore(String name) {
-        GlobalStores all = globals;
-        return all != null && all.store(name) != null;
     }
 
     public void pause(boolean isPaused) {

@@ -1,75 +1,143 @@
 package io.splashdam.engine.app;
 
 import io.splashdam.engine.serde.Codec;
-import io.splashdam.engine.stores.StoreView;
-import io.splashdam.engine.stores.StoreViews;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.engine.stores.QuerySettings;
+import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.streams.StoreQueryParameters;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.InvalidStateStorePartitionException;
+import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.errors.UnknownStateStoreException;
-import java.util.function.Function;
+import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.query.FailureReason;
+import io.splashdam.streams.query.PositionBound;
+import io.splashdam.streams.query.QueryConfig;
+import io.splashdam.streams.query.QueryResult;
+import io.splashdam.streams.query.StateQueryRequest;
+import io.splashdam.streams.query.StateQueryResult;
+import io.splashdam.streams.state.QueryableStoreType;
+import io.splashdam.streams.state.internals.StateStoreProvider;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.IsolationLevel;
 
-/** Creates the read-only view of a store that {@link StoreQueryParameters} describe. */
+/** Runs the interactive queries of {@code KafkaStreams} on one store. Thread-safe. */
 public final class StoreQueries {
-    private StoreQueries() {}
+    private final LocalPartitions partitions;
+    private final IsolationLevel defaultLevel;
 
     /**
-     * Returns the requested view.
+     * Prepares queries on a store of an application that has been started.
      *
-     * @throws io.splashdam.streams.errors.InvalidStateStoreException if there is no such store, or the partition is not in this
-     *     instance
+     * @param settings the settings of the application
      */
-    // The caller must specify the same types as the topology.
-    @SuppressWarnings("unchecked")
-    public static <T> T view(StreamsApp app, StoreQueryParameters<T> wanted) {
-        AskedStore store;
-        try {
-            store = app.asked(wanted.storeName());
-        } catch (IllegalArgumentException e) {
-            throw new UnknownStateStoreException(String.valueOf(e.getMessage()));
-        }
-        StoreOwner owner = wanted.partition() == null
-                ? store.owner()
-                : OnePartition.of(store.name(), store.owner(), wanted.partition());
-        Codec<Object> keys = (Codec<Object>) store.key();
-        Codec<Object> values = (Codec<Object>) store.value();
-        return (T)
-                switch (((StoreView<?>) wanted.queryableStoreType()).kind()) {
-                    case KEY_VALUE -> new QueryableStore<>(owner, keys, values);
-                    case TIMESTAMPED_KEY_VALUE ->
-                        new QueryableStore<>(owner, keys, StoreViews.timestamped(values), true);
-                    case WINDOW -> WindowedQueries.windows(owner, keys, values, store.windowSizeMs());
-                    case TIMESTAMPED_WINDOW ->
-                        WindowedQueries.windows(
-                                owner, keys, StoreViews.timestamped(values), store.windowSizeMs(), true);
-                    case SESSION -> WindowedQueries.sessions(owner, keys, values);
-                };
+    public StoreQueries(AppThreads app, String store, Codec<?> keys, Codec<?> values, Map<String, ?> settings) {
+        this.partitions = new LocalPartitions(app, store, keys, values, QuerySettings.allowsCommittedReads(settings));
+        this.defaultLevel = QuerySettings.defaultLevel(settings);
     }
 
-    /** Directs all queries to one partition. Keys of other partitions are not found. */
-    private record OnePartition(StoreOwner all, int partition) implements StoreOwner {
-        static StoreOwner of(String store, StoreOwner all, int partition) {
-            if (partition < 0 || partition >= all.partitions() || !all.has(partition)) {
-                throw new InvalidStateStorePartitionException("Partition " + partition + " of store " + store
-                        + " is not in this instance; the store has " + all.partitions() + " partitions");
+    /** Throws an {@link UnknownStateStoreException} if a topology does not have a store. */
+    public static void expectStore(ProcessorTopology topology, String store) {
+        if (topology.storeSpec(store).isEmpty()) {
+            throw new UnknownStateStoreException(
+                    "There is no store " + store + " in the topology; its stores are " + topology.storeNames());
+        }
+    }
+
+    /** Returns a view that finds the partitions anew for each call. */
+    public <T> T view(StoreQueryParameters<T> wanted) {
+        return wanted.queryableStoreType().create(new Provider(wanted), wanted.storeName());
+    }
+
+    /** Runs a query on the requested partitions. */
+    public <R> StateQueryResult<R> run(StateQueryRequest<R> request) {
+        StateQueryResult<R> results = new StateQueryResult<>();
+        if (partitions.global() != null) {
+            results.setGlobalResult(QueryResult.forFailure(
+                    FailureReason.UNKNOWN_QUERY_TYPE,
+                    "Global stores do not support KafkaStreams.query; use KafkaStreams.store"));
+        }
+        for (LocalPartitions.Partition partition : partitions.all()) {
+            if (request.isAllPartitions() || request.getPartitions().contains(partition.number())) {
+                results.addResult(partition.number(), run(request, partition));
             }
-            return new OnePartition(all, partition);
+        }
+        for (int number : request.isAllPartitions() ? Set.<Integer>of() : request.getPartitions()) {
+            results.getPartitionResults()
+                    .computeIfAbsent(
+                            number,
+                            any -> QueryResult.forFailure(
+                                    FailureReason.NOT_PRESENT, "Partition " + number + " is not in this instance"));
+        }
+        return results;
+    }
+
+    private <R> QueryResult<R> run(StateQueryRequest<R> request, LocalPartitions.Partition partition) {
+        if (request.isRequireActive() && !partition.isActive()) {
+            return QueryResult.forFailure(
+                    FailureReason.NOT_ACTIVE,
+                    "The query requires a running active task, but partition " + partition.number()
+                            + " is a standby or is being restored");
+        }
+        PositionBound bound = request.isRequireActive() ? PositionBound.unbounded() : request.getPositionBound();
+        QueryConfig config = new QueryConfig(
+                request.executionInfoEnabled(), request.isolationLevel().orElse(defaultLevel));
+        try {
+            return partition.view().query(request.getQuery(), bound, config);
+        } catch (InvalidStateStoreException e) {
+            return QueryResult.forFailure(FailureReason.NOT_PRESENT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private final class Provider implements StateStoreProvider {
+        private final StoreQueryParameters<?> wanted;
+
+        Provider(StoreQueryParameters<?> wanted) {
+            this.wanted = wanted;
         }
 
         @Override
-        public int partitions() {
-            return 1;
+        public IsolationLevel defaultIsolationLevel() {
+            return defaultLevel;
         }
 
         @Override
-        public boolean has(int any) {
-            return all.has(partition);
+        // The type accepts only stores that have its type parameter.
+        @SuppressWarnings("unchecked")
+        public <T> List<T> stores(String storeName, QueryableStoreType<T> type) {
+            StateStore global = partitions.global();
+            List<StateStore> found = global != null ? List.of(global) : local();
+            for (StateStore store : found) {
+                if (!type.accepts(store)) {
+                    throw new InvalidStateStoreException(
+                            "Cannot get state store " + storeName + " because the queryable store type "
+                                    + type.getClass().getName() + " does not accept "
+                                    + store.getClass().getName());
+                }
+            }
+            return (List<T>) found;
         }
 
-        @Override
-        public <R> R ask(int any, Function<KeyValueStore, R> query) {
-            return all.ask(partition, query);
+        private List<StateStore> local() {
+            if (!wanted.staleStoresEnabled() && !partitions.isRunning()) {
+                throw new StreamsRebalancingException("Cannot get state store " + wanted.storeName()
+                        + " while stores are restored or reassigned; repeat the query, or enable stale stores");
+            }
+            Integer number = wanted.partition();
+            List<StateStore> found = partitions.all().stream()
+                    .filter(partition -> partition.isActive() || wanted.staleStoresEnabled())
+                    .filter(partition -> number == null || partition.number() == number)
+                    .map(LocalPartitions.Partition::view)
+                    .toList();
+            if (found.isEmpty()) {
+                throw number != null
+                        ? new InvalidStateStorePartitionException("The specified partition " + number + " for store "
+                                + wanted.storeName() + " does not exist.")
+                        : new InvalidStateStoreException(
+                                "The state store, " + wanted.storeName() + ", may have migrated to another instance.");
+            }
+            return found;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.splashdam.config.NearestKey;
 import io.splashdam.config.NumericSetting;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.stores.QuerySettings;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
@@ -56,6 +57,8 @@ public final class StreamsSettings {
             "default.timestamp.extractor",
             "dsl.store.suppliers.class",
             "default.client.supplier",
+            "default.interactive.query.isolation.level",
+            "enable.transactional.statestores",
             "cache.max.bytes.buffering",
             "application.server",
             "built.in.metrics.version",
@@ -71,8 +74,6 @@ public final class StreamsSettings {
             "allow.os.group.write.access",
             "buffered.records.per.partition",
             "dsl.store.format",
-            "default.interactive.query.isolation.level",
-            "enable.transactional.statestores",
             "ensure.explicit.internal.resource.naming",
             "group.protocol",
             "log.summary.interval.ms",
@@ -123,6 +124,7 @@ public final class StreamsSettings {
 
     public AppConfig config() {
         settings.keySet().forEach(StreamsSettings::check);
+        QuerySettings.defaultLevel(settings);
         String id = settings.get("application.id");
         if (id == null) {
             throw new IllegalArgumentException("application.id is missing: expected the name of the application");

@@ -131,6 +131,9 @@ final class KafkaChangelog implements ChangelogReader {
         if (key == null) {
             return;
         }
+        if (sink.needsHeaders()) {
+            record.headers().forEach(header -> sink.acceptHeader(header.key(), header.value()));
+        }
         sink.accept(
                 record.timestamp(),
                 key.array(),

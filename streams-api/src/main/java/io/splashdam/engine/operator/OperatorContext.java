@@ -77,6 +77,13 @@ public interface OperatorContext {
     boolean isCaching();
 
     /**
+     * Declares that the operator writes a table. This determines the positions that queries report for stores.
+     *
+     * @param isHeldUntilCommit true if it forwards the changes only when a commit begins
+     */
+    void declareTable(String store, boolean isHeldUntilCommit);
+
+    /**
      * Returns the codec for keys in a store. It uses {@code chosen}, or the application's default serde if that is null.
      *
      * @throws RuntimeException if there is neither; the message says which setting to use

@@ -7,6 +7,8 @@ import io.splashdam.engine.operator.Punctuations;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.StoreExpiry;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
 import io.splashdam.state.Expiry;
@@ -28,7 +30,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /** What a processor sees of its task. Owned by the task's thread; for those who show it to the user in another form, too. */
 public final class OperatorProcessorContext implements ProcessorContext<Object, Object> {
@@ -38,6 +43,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     private final Map<String, StateStore> stores = new HashMap<>();
     private final List<StoreExpiry> expiring = new ArrayList<>();
     private boolean isInRecord;
+    private @Nullable Headers headers;
     private int origin = OperatorFailure.NO_ORIGIN;
 
     public OperatorProcessorContext(OperatorContext context) {
@@ -55,7 +61,17 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         }
     }
 
+    /** Sets the headers of the current record, which the serdes of stores receive and may change. */
+    void setHeaders(Headers current) {
+        headers = current;
+    }
+
+    private Headers currentHeaders() {
+        return headers != null ? headers : new RecordHeaders();
+    }
+
     void end() {
+        headers = null;
         isInRecord = false;
         origin = OperatorFailure.NO_ORIGIN;
     }
@@ -153,14 +169,12 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     public <S extends StateStore> S getStateStore(String name) {
         return (S) stores.computeIfAbsent(name, any -> {
             SharedStore shared = context.sharedStore(name);
+            Codec<?> keys = Codecs.withCurrentHeaders(context.storeKeyCodec(name), this::currentHeaders);
+            Codec<?> values = Codecs.withCurrentHeaders(context.storeValueCodec(name), this::currentHeaders);
+            long windowSizeMs = context.storeWindowSizeMs(name);
             return shared != null
-                    ? StoreViews.ofShared(name, shared, context.storeKeyCodec(name), context.storeValueCodec(name))
-                    : StoreViews.of(
-                            store(name),
-                            context.storeKeyCodec(name),
-                            context.storeValueCodec(name),
-                            context.storeWindowSizeMs(name),
-                            taskProgress::recordDropped);
+                    ? StoreViews.ofShared(shared, keys, values, windowSizeMs)
+                    : StoreViews.of(store(name), keys, values, windowSizeMs, taskProgress::recordDropped);
         });
     }
 

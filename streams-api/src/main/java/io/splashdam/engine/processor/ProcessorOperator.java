@@ -59,11 +59,13 @@ public final class ProcessorOperator implements Operator {
             in.currentRow(row);
             context.begin(in, row);
             try {
-                processor.process(new Record<>(
+                Record<Object, Object> record = new Record<>(
                         in.keys().get(row),
                         in.values().get(row),
                         in.timestampMs(row),
-                        new RecordHeaders(in.headers(row))));
+                        new RecordHeaders(in.headers(row)));
+                context.setHeaders(record.headers());
+                processor.process(record);
             } finally {
                 context.end();
             }

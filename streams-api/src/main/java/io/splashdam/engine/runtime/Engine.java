@@ -129,6 +129,7 @@ public final class Engine implements AutoCloseable {
         }
         run(upstreamFirst);
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
+        committed.forEach(taskRunner::onStarted);
         startOffsets.checkCommitted(taskRunner.inputs(), committed, taskRunner.tasks());
         Map<TopicPartition, Long> start = startOffsets.of(taskRunner.inputs(), committed, taskRunner.nowMs());
         if (start.keySet().stream().noneMatch(committed::containsKey)) {
@@ -147,6 +148,7 @@ public final class Engine implements AutoCloseable {
     void add(SubTopology part, RestoredTask restored) {
         finishCommit();
         taskRunner.build(part, restored.id().partition(), restored.stores());
+        restored.committed().forEach(taskRunner::onStarted);
         positions.putAll(restored.offsets());
         unflushedChanges += restored.replayed();
         runByIds();

@@ -83,6 +83,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             throw new CommitFailure(lost, null);
         }
         for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
+            opener.followed().remove(ready.id());
             engine.add(layout.part(ready.id()), ready);
             ready.offsets().forEach(member::assign);
             restoring.remove(ready.id());

@@ -12,5 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param stores null if the task has no stores
  * @param replayed the number of replayed records, which are not durable in the stores yet
  * @param offsets the offsets from which the task's partitions have to be read
+ * @param committed the committed offsets of those inputs that have one
  */
-record RestoredTask(TaskId id, @Nullable StateStores stores, long replayed, Map<TopicPartition, Long> offsets) {}
+record RestoredTask(
+        TaskId id,
+        @Nullable StateStores stores,
+        long replayed,
+        Map<TopicPartition, Long> offsets,
+        Map<TopicPartition, Long> committed) {}

@@ -236,6 +236,9 @@ public final class StateUpdater implements AutoCloseable {
             }
             present = new OpenStores(stores, new HashMap<>());
             held.put(task, present);
+            if (stores != null) {
+                opener.followed().add(task, stores);
+            }
         }
         return present;
     }
@@ -250,6 +253,7 @@ public final class StateUpdater implements AutoCloseable {
 
     private void closeStores(TaskId task, @Nullable StateStores stores) {
         if (stores != null) {
+            opener.followed().remove(task);
             long position = TaskStores.position(stores);
             stores.close();
             opener.onPositionStored(task, position);
@@ -353,7 +357,7 @@ public final class StateUpdater implements AutoCloseable {
             }
         }
         RestoredTask restored = new RestoredTask(
-                task, stores, replayed, startOffsets.of(layout.inputs(task), committed, clock.millis()));
+                task, stores, replayed, startOffsets.of(layout.inputs(task), committed, clock.millis()), committed);
         log.info("{}: restored the stores of task {} in {} ms", thread.getName(), task, clock.millis() - beginMs);
         synchronized (this) {
             if (!activeTasks.remove(task)) {
@@ -371,6 +375,7 @@ public final class StateUpdater implements AutoCloseable {
             OpenStores of = held(task);
             StateStores stores = of == null ? null : of.stores();
             if (of != null && stores != null) {
+                opener.followed().samplePosition(task, layout.inputs(task), logClient, config);
                 for (String store : TaskStores.logged(layout.part(task))) {
                     updateStandbys(task, store, of, stores);
                 }

@@ -41,6 +41,11 @@ public interface StoreOpener {
         return Map.of();
     }
 
+    /** Returns the registry through which queries find stores that no task uses yet. By default, nothing finds them. */
+    default FollowedStores followed() {
+        return new FollowedStores();
+    }
+
     /** Locks a task for one thread of this process. Returns false while another thread has it. */
     default boolean tryLock(TaskId task) {
         return true;

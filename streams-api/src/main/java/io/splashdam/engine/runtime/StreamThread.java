@@ -5,14 +5,13 @@ import io.splashdam.engine.metrics.ThreadMetrics;
 import io.splashdam.engine.metrics.ThreadState;
 import io.splashdam.state.DamagedStateException;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -53,7 +52,7 @@ public final class StreamThread {
     private final Listener listener;
     private final AppMetrics appMetrics;
     private final Thread thread;
-    private final Queue<EngineRequest<?>> mailbox = new ConcurrentLinkedQueue<>();
+    private final EngineRequests mailbox = new EngineRequests(() -> this.engine);
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
@@ -99,16 +98,6 @@ public final class StreamThread {
     /** A request for {@link Engine#endInput}. It is repeated if its commit fails. */
     private record EndInputRequest(int subTopology, String node, CompletableFuture<Boolean> done) {}
 
-    private record EngineRequest<R>(Function<Engine, R> query, CompletableFuture<R> future) {
-        void execute(Engine engine) {
-            try {
-                future.complete(query.apply(engine));
-            } catch (RuntimeException e) {
-                future.completeExceptionally(e);
-            }
-        }
-    }
-
     /**
      * Creates the thread and its engine without starting the thread.
      *
@@ -141,6 +130,7 @@ public final class StreamThread {
     }
 
     private void run() {
+        mailbox.attach();
         metrics = ThreadMetrics.of(appMetrics, name(), this::state);
         Throwable failure = null;
         boolean isContinuing = true;
@@ -260,7 +250,7 @@ public final class StreamThread {
             startReadyTasks();
             countTasks();
             logDroppedRecords();
-            executeRequests();
+            mailbox.executeAll();
             writeStoresIfRequested();
             endInputIfRequested();
             finishCommitIfComplete();
@@ -410,12 +400,6 @@ public final class StreamThread {
         }
     }
 
-    private void executeRequests() {
-        for (EngineRequest<?> engineRequest = mailbox.poll(); engineRequest != null; engineRequest = mailbox.poll()) {
-            engineRequest.execute(engine);
-        }
-    }
-
     /** Closes everything, even if closing one resource fails. Returns the first failure. */
     private @Nullable Throwable closeResources(@Nullable Throwable before) {
         Throwable failure = before;
@@ -444,9 +428,7 @@ public final class StreamThread {
         if (end != null) {
             end.done().complete(false);
         }
-        for (EngineRequest<?> engineRequest = mailbox.poll(); engineRequest != null; engineRequest = mailbox.poll()) {
-            engineRequest.future().completeExceptionally(new IllegalStateException("The application is not running"));
-        }
+        mailbox.rejectAll();
     }
 
     /** Runs a query on a partition of a store, on the thread that owns it. May be called by any thread. */
@@ -463,6 +445,29 @@ public final class StreamThread {
         });
     }
 
+    /**
+     * Runs a query on a partition of a store and waits for its result. May be called by any thread.
+     *
+     * @param isCommitted true if no commit may be pending during the query
+     * @throws InvalidStateStoreException if this thread does not have the partition, or does not answer in time
+     */
+    public <R> R read(String store, int partition, boolean isCommitted, Function<KeyValueStore, R> query) {
+        Supplier<String> gone = () -> "Partition " + partition + " of store " + store + " is no longer on " + name()
+                + " and may have migrated to another instance";
+        Function<Engine, R> request = current -> {
+            KeyValueStore part = hasEnded ? null : current.store(store, partition);
+            if (part == null || !part.isOpen()) {
+                throw new InvalidStateStoreException(gone.get());
+            }
+            return query.apply(part);
+        };
+        try {
+            return EngineRequests.await(query(request, isCommitted), name());
+        } catch (IllegalStateException e) {
+            throw hasEnded ? new InvalidStateStoreException(gone.get(), e) : e;
+        }
+    }
+
     /** Returns true if this thread runs the task. May be called by any thread. */
     public boolean runs(TaskId task) {
         return engine.taskIds().contains(task);
@@ -477,13 +482,14 @@ public final class StreamThread {
     }
 
     private <R> CompletableFuture<R> query(Function<Engine, R> query) {
-        CompletableFuture<R> future = new CompletableFuture<>();
-        if (thread.equals(Thread.currentThread()) && !hasEnded) {
-            // A state listener is called by this thread, and would wait for itself.
-            new EngineRequest<>(query, future).execute(engine);
+        return query(query, false);
+    }
+
+    private <R> CompletableFuture<R> query(Function<Engine, R> query, boolean isCommitted) {
+        CompletableFuture<R> future = mailbox.add(query, isCommitted);
+        if (future.isDone()) {
             return future;
         }
-        mailbox.add(new EngineRequest<>(query, future));
         wakeup();
         if (hasEnded) {
             rejectRequests();

@@ -151,6 +151,14 @@ final class TaskRunner {
         }
     }
 
+    /** Records the committed offset from which a partition is read. Partitions that no task reads are ignored. */
+    void onStarted(TopicPartition partition, long nextOffset) {
+        Reader reader = readers.get(partition);
+        if (reader != null) {
+            reader.task().position().onStarted(partition, nextOffset);
+        }
+    }
+
     private String logTopic(String topic) {
         return config.exchange().topic(topology, config.applicationId(), topic);
     }

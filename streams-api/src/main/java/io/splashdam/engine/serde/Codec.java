@@ -17,6 +17,20 @@ public interface Codec<T> {
     /** Reads an object. Throws an unchecked exception if the bytes have another format. */
     T deserialize(byte[] bytes, int at, int length);
 
+    /**
+     * Appends the bytes of an object for a store. A serde of the application receives the headers and may change them.
+     *
+     * @param headers null if the entry has none of its own
+     */
+    default void serialize(T value, @Nullable Headers headers, ByteSink into) {
+        serialize(value, into);
+    }
+
+    /** Reads an object of a store, with headers as in {@link #serialize(Object, Headers, ByteSink)}. */
+    default T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
+        return deserialize(bytes, at, length);
+    }
+
     /** Returns the name for error messages. */
     default String name() {
         return getClass().getSimpleName();

@@ -6,6 +6,8 @@ import io.splashdam.streams.kstream.TimeWindowedDeserializer;
 import io.splashdam.streams.kstream.TimeWindowedSerializer;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -25,7 +27,25 @@ public final class Codecs {
 
     /** Returns a codec for the entries of a store. The serde receives {@code topic}. */
     public static <T> Codec<T> forStore(Serde<T> serde, String topic) {
-        return (Codec<T>) of(serde, other -> new StoreCodec<>(other, topic));
+        return (Codec<T>) of(serde, other -> new StoreCodec<>(other, topic, StoreCodec.NO_HEADERS));
+    }
+
+    /** Returns a codec for the values of a store, after their timestamps. */
+    public static <T> Codec<T> forStoreValues(Serde<T> serde, String topic, boolean hasHeaders) {
+        return hasHeaders ? new HeadersCodec<>(forStore(serde, topic)) : forStore(serde, topic);
+    }
+
+    /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
+    public static Codec<?> withCurrentHeaders(Codec<?> codec, Supplier<Headers> current) {
+        if (codec instanceof HeadersCodec<?> values) {
+            return new HeadersCodec<>(values.inner(), current);
+        }
+        if (codec instanceof WindowedCodec<?> windowed) {
+            return new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.sizeMs());
+        }
+        return codec instanceof StoreCodec<?> calling
+                ? new StoreCodec<>(calling.serde(), calling.topic(), current)
+                : codec;
     }
 
     private static Codec<?> of(Serde<?> serde, Function<Serde<?>, Codec<?>> calling) {

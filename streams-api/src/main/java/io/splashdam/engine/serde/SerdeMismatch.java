@@ -1,6 +1,8 @@
 package io.splashdam.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when an object is given to a serde of another type. The message names both and says what to do. */
 public final class SerdeMismatch extends RuntimeException {
@@ -28,6 +30,16 @@ public final class SerdeMismatch extends RuntimeException {
     public static void write(Codec<?> codec, Object object, ByteSink into) {
         try {
             ((Codec<Object>) codec).serialize(object, into);
+        } catch (ClassCastException e) {
+            throw new SerdeMismatch(codec, object, e);
+        }
+    }
+
+    /** Writes an object for a store like {@link #write(Codec, Object, ByteSink)}, with the headers of its entry. */
+    @SuppressWarnings("unchecked")
+    public static void write(Codec<?> codec, Object object, @Nullable Headers headers, ByteSink into) {
+        try {
+            ((Codec<Object>) codec).serialize(object, headers, into);
         } catch (ClassCastException e) {
             throw new SerdeMismatch(codec, object, e);
         }

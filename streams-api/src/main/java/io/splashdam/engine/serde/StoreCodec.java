@@ -2,18 +2,43 @@ package io.splashdam.engine.serde;
 
 import io.splashdam.state.ByteSink;
 import java.util.Arrays;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
-/** Calls an application's serde for the entries of a store. The serde receives the topic, but no headers. */
-record StoreCodec<T>(Serde<T> serde, String topic) implements Codec<T> {
+/**
+ * Calls an application's serde for the entries of a store.
+ *
+ * @param current returns the headers for entries that have none of their own
+ */
+record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) implements Codec<T> {
+    /** A constant, so that the codecs of one serde are equal. */
+    static final Supplier<Headers> NO_HEADERS = RecordHeaders::new;
+
     @Override
     public void serialize(T value, ByteSink into) {
-        TopicCodec.write(serde.serializer().serialize(topic, value), this, into);
+        serialize(value, null, into);
+    }
+
+    @Override
+    public void serialize(T value, @Nullable Headers headers, ByteSink into) {
+        TopicCodec.write(serde.serializer().serialize(topic, orCurrent(headers), value), this, into);
     }
 
     @Override
     public T deserialize(byte[] bytes, int at, int length) {
-        return serde.deserializer().deserialize(topic, Arrays.copyOfRange(bytes, at, at + length));
+        return deserialize(bytes, at, length, null);
+    }
+
+    @Override
+    public T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
+        return serde.deserializer().deserialize(topic, orCurrent(headers), Arrays.copyOfRange(bytes, at, at + length));
+    }
+
+    private Headers orCurrent(@Nullable Headers headers) {
+        return headers != null ? headers : current.get();
     }
 
     @Override

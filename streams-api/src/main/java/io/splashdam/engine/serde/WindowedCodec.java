@@ -30,7 +30,12 @@ record WindowedCodec<T>(Codec<T> inner, long sizeMs) implements Codec<Windowed<T
 
     @Override
     public void serialize(Windowed<T> value, ByteSink into) {
-        inner.serialize(value.key(), into);
+        serialize(value, null, into);
+    }
+
+    @Override
+    public void serialize(Windowed<T> value, @Nullable Headers headers, ByteSink into) {
+        inner.serialize(value.key(), headers, into);
         if (sizeMs == SESSIONS) {
             into.writeLong(value.window().end());
         }
@@ -39,6 +44,11 @@ record WindowedCodec<T>(Codec<T> inner, long sizeMs) implements Codec<Windowed<T
 
     @Override
     public Windowed<T> deserialize(byte[] bytes, int at, int length) {
+        return deserialize(bytes, at, length, null);
+    }
+
+    @Override
+    public Windowed<T> deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
         int keyLength = length - windowBytes();
         if (keyLength < 0) {
             throw new SerializationException(
@@ -52,7 +62,7 @@ record WindowedCodec<T>(Codec<T> inner, long sizeMs) implements Codec<Windowed<T
         } else {
             window = sizeMs == Long.MAX_VALUE ? new UnlimitedWindow(startMs) : TimeWindow.ofSize(startMs, sizeMs);
         }
-        return new Windowed<>(inner.deserialize(bytes, at, keyLength), window);
+        return new Windowed<>(inner.deserialize(bytes, at, keyLength, headers), window);
     }
 
     @Override

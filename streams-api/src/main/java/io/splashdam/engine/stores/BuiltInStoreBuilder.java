@@ -98,7 +98,7 @@ public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBui
             throw new IllegalArgumentException(
                     "The entries of store " + spec.name() + " end by its retention; leave withTtl out");
         }
-        if (spec.layout() != ValueLayout.TIMESTAMPED) {
+        if (!spec.layout().hasTimestamp()) {
             throw new IllegalArgumentException("The entries of store " + spec.name()
                     + " have no timestamps to count from; make it with Stores.timestampedKeyValueStoreBuilder");
         }

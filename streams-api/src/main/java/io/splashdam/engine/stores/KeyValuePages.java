@@ -73,8 +73,8 @@ public final class KeyValuePages<K, V> implements KeyValueIterator<K, V> {
 
     @Override
     public K peekNextKey() {
-        byte[] key = first().key();
-        return keySerde.deserialize(key, 0, key.length);
+        StorePage.Entry entry = first();
+        return FormCodec.key(keySerde, entry.key(), valueSerde, entry.value());
     }
 
     @Override

@@ -6,34 +6,79 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import io.splashdam.streams.state.TimestampedKeyValueStore;
+import io.splashdam.streams.state.TimestampedKeyValueStoreWithHeaders;
+import io.splashdam.streams.state.ValueAndTimestamp;
+import io.splashdam.streams.state.ValueTimestampHeaders;
 import java.util.List;
 import java.util.NoSuchElementException;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /** A store of bytes in its own types. Owned by the task's thread. */
 class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, TaskStore {
     private final io.splashdam.state.KeyValueStore store;
+    private final StoreAccess access;
+    private final ValueForm form;
     private final Codec<K> keySerde;
     private final Codec<V> valueSerde;
     private final ByteSink bytes = new ByteSink(64);
 
-    KeyValueView(io.splashdam.state.KeyValueStore store, Codec<K> keySerde, Codec<V> valueSerde) {
-        super(keySerde);
-        this.store = store;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+    // The application names the types that the topology gave the store.
+    @SuppressWarnings("unchecked")
+    private KeyValueView(StoreAccess access, ValueForm form) {
+        super((Codec<K>) access.keys());
+        this.access = access;
+        this.form = form;
+        this.store = access.forWriting();
+        this.keySerde = (Codec<K>) access.keys();
+        this.valueSerde = (Codec<V>) access.values(form);
+    }
+
+    static StateStore of(StoreAccess access, ValueForm form) {
+        return switch (form) {
+            case PLAIN -> new KeyValueView<>(access, form);
+            case TIMESTAMPED -> new Timestamped(access);
+            case HEADERS -> new WithHeaders(access);
+        };
+    }
+
+    private static final class Timestamped extends KeyValueView<Object, ValueAndTimestamp<Object>>
+            implements TimestampedKeyValueStore<Object, Object> {
+        Timestamped(StoreAccess access) {
+            super(access, ValueForm.TIMESTAMPED);
+        }
+    }
+
+    private static final class WithHeaders extends KeyValueView<Object, ValueTimestampHeaders<Object>>
+            implements TimestampedKeyValueStoreWithHeaders<Object, Object> {
+        WithHeaders(StoreAccess access) {
+            super(access, ValueForm.HEADERS);
+        }
     }
 
     @Override
-    public io.splashdam.state.KeyValueStore viewed() {
-        return store;
+    public StoreAccess access() {
+        return access;
+    }
+
+    @Override
+    public ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return StoreViews.readOnly(access, form, isolationLevel);
     }
 
     private int slot(K key) {
         bytes.clear();
         SerdeMismatch.write(keySerde, key, bytes);
+        return store.slot(bytes.array(), 0, bytes.size());
+    }
+
+    private int slotOfChange(K key, @Nullable V value) {
+        access.writeKeyOfChange(key, valueSerde, value, bytes);
         return store.slot(bytes.array(), 0, bytes.size());
     }
 
@@ -45,7 +90,7 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
     }
 
     private void put(int slot, @Nullable V value) {
-        if (value == null) {
+        if (value == null || FormCodec.isEmpty(valueSerde, value)) {
             store.delete(slot);
         } else {
             bytes.clear();
@@ -61,12 +106,12 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
 
     @Override
     public void put(K key, @Nullable V value) {
-        put(slot(key), value);
+        put(slotOfChange(key, value), value);
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
-        int slot = slot(key);
+        int slot = slotOfChange(key, value);
         V present = value(slot);
         if (present == null) {
             put(slot, value);
@@ -88,7 +133,7 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
 
     @Override
     public @Nullable V delete(K key) {
-        int slot = slot(key);
+        int slot = slotOfChange(key, null);
         V present = value(slot);
         put(slot, null);
         return present;
@@ -123,8 +168,7 @@ class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>,
             if (!hasNext) {
                 throw new NoSuchElementException("Expected another entry, but the range ends here");
             }
-            byte[] key = cursor.key();
-            return keySerde.deserialize(key, 0, key.length);
+            return FormCodec.key(keySerde, cursor.key(), valueSerde, cursor.value());
         }
 
         @Override

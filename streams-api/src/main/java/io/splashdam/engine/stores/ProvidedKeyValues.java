@@ -2,6 +2,7 @@ package io.splashdam.engine.stores;
 
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 record ProvidedKeyValues<K, V>(ProvidedStores stores) implements ReadOnlyKeyValueStore<K, V> {
     @Override
     public @Nullable V get(K key) {
-        return stores.first((ReadOnlyKeyValueStore<K, V> store) -> store.get(key));
+        return stores.first(key, (ReadOnlyKeyValueStore<K, V> store) -> store.get(key));
     }
 
     @Override
@@ -40,7 +41,13 @@ record ProvidedKeyValues<K, V>(ProvidedStores stores) implements ReadOnlyKeyValu
     @Override
     public long approximateNumEntries() {
         return stores.partitions().get().stream()
-                .mapToLong(store -> ((ReadOnlyKeyValueStore<?, ?>) store).approximateNumEntries())
+                .mapToLong(store ->
+                        stores.<ReadOnlyKeyValueStore<?, ?>>isolated(store).approximateNumEntries())
                 .sum();
+    }
+
+    @Override
+    public ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
+        return new ProvidedKeyValues<>(stores.readOnly(isolationLevel));
     }
 }

@@ -5,8 +5,11 @@ import io.splashdam.streams.state.QueryableStoreType;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
+import io.splashdam.streams.state.SessionStoreWithHeaders;
 import io.splashdam.streams.state.TimestampedKeyValueStore;
+import io.splashdam.streams.state.TimestampedKeyValueStoreWithHeaders;
 import io.splashdam.streams.state.TimestampedWindowStore;
+import io.splashdam.streams.state.TimestampedWindowStoreWithHeaders;
 import io.splashdam.streams.state.internals.StateStoreProvider;
 
 /** Implements {@link QueryableStoreType} for the interfaces of the built-in stores. Immutable. */
@@ -15,15 +18,20 @@ public class StoreView<T> implements QueryableStoreType<T> {
 
     /** The interfaces through which a store can be queried. */
     public enum Kind {
-        KEY_VALUE(ReadOnlyKeyValueStore.class),
-        TIMESTAMPED_KEY_VALUE(TimestampedKeyValueStore.class),
-        WINDOW(ReadOnlyWindowStore.class),
-        TIMESTAMPED_WINDOW(TimestampedWindowStore.class),
-        SESSION(ReadOnlySessionStore.class);
+        KEY_VALUE(ValueForm.PLAIN, ReadOnlyKeyValueStore.class),
+        TIMESTAMPED_KEY_VALUE(ValueForm.TIMESTAMPED, TimestampedKeyValueStore.class),
+        KEY_VALUE_WITH_HEADERS(ValueForm.HEADERS, TimestampedKeyValueStoreWithHeaders.class),
+        WINDOW(ValueForm.PLAIN, ReadOnlyWindowStore.class),
+        TIMESTAMPED_WINDOW(ValueForm.TIMESTAMPED, TimestampedWindowStore.class),
+        WINDOW_WITH_HEADERS(ValueForm.HEADERS, TimestampedWindowStoreWithHeaders.class),
+        SESSION(ValueForm.PLAIN, ReadOnlySessionStore.class),
+        SESSION_WITH_HEADERS(ValueForm.HEADERS, SessionStoreWithHeaders.class);
 
+        private final ValueForm form;
         private final Class<?> accepted;
 
-        Kind(Class<?> accepted) {
+        Kind(ValueForm form, Class<?> accepted) {
+            this.form = form;
             this.accepted = accepted;
         }
     }
@@ -40,7 +48,9 @@ public class StoreView<T> implements QueryableStoreType<T> {
 
     @Override
     public boolean accepts(StateStore stateStore) {
-        return kind.accepted.isInstance(stateStore);
+        return kind.accepted.isInstance(stateStore)
+                || (kind == Kind.TIMESTAMPED_KEY_VALUE && stateStore instanceof TimestampedKeyValueStoreWithHeaders)
+                || (kind == Kind.TIMESTAMPED_WINDOW && stateStore instanceof TimestampedWindowStoreWithHeaders);
     }
 
     @Override
@@ -48,7 +58,7 @@ public class StoreView<T> implements QueryableStoreType<T> {
     @SuppressWarnings("unchecked")
     public T create(StateStoreProvider storeProvider, String storeName) {
         ProvidedStores stores = new ProvidedStores(
-                () -> storeProvider.stores(storeName, this), kind == Kind.KEY_VALUE || kind == Kind.WINDOW);
+                () -> storeProvider.stores(storeName, this), kind.form, storeProvider.defaultIsolationLevel());
         if (ReadOnlyKeyValueStore.class.isAssignableFrom(kind.accepted)) {
             return (T) new ProvidedKeyValues<>(stores);
         }

@@ -1,119 +1,61 @@
 package io.splashdam.engine.stores;
 
 import io.splashdam.engine.serde.Codec;
-import io.splashdam.engine.serde.SerdeMismatch;
-import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.ValueLayout;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.processor.StateStore;
-import io.splashdam.streams.state.TimestampedKeyValueStore;
-import io.splashdam.streams.state.ValueAndTimestamp;
+import org.apache.kafka.common.IsolationLevel;
 
-/** Typed views of stores. */
+/** Creates typed views of stores. */
 public final class StoreViews {
     private StoreViews() {}
 
     /**
-     * A view that fits the store's layout.
+     * Returns a view with everything that the store keeps, for the store's own thread.
      *
-     * @param dropped hears of each entry that is too old to be put
+     * @param dropped called for each entry that is too old to be put
      */
-    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
     public static StateStore of(
             KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
-        Codec<Object> keys = (Codec<Object>) keySerde;
-        Codec<Object> values = (Codec<Object>) valueSerde;
-        StoreShape.Kind kind = store.spec().shape().kind();
-        if (kind == StoreShape.Kind.WINDOW && store.spec().layout() == ValueLayout.TIMESTAMPED) {
-            return WindowedViews.ofTimestampedTask(store, keys, new TimestampedForm(values), windowSizeMs);
-        }
-        if (kind == StoreShape.Kind.VERSIONED) {
-            return VersionedViews.ofTask(store, keys, values, dropped);
-        }
-        if (kind != StoreShape.Kind.KEY_VALUE) {
-            return WindowedViews.ofTask(store, keys, values, windowSizeMs);
-        }
-        return store.spec().layout() == ValueLayout.TIMESTAMPED
-                ? new Timestamped(store, keys, new TimestampedForm(values))
-                : new KeyValueView<>(store, keys, values);
+        return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), ValueForm.of(store.spec()), dropped);
     }
 
-    /** The same without the times that lie with values: one that is put has none. */
-    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    /** Returns a view like {@link #of}, but of the values alone. */
     public static StateStore plain(
             KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
-        StoreShape.Kind kind = store.spec().shape().kind();
-        if (store.spec().layout() != ValueLayout.TIMESTAMPED || kind == StoreShape.Kind.VERSIONED) {
-            return of(store, keySerde, valueSerde, windowSizeMs, dropped);
-        }
-        Codec<Object> keys = (Codec<Object>) keySerde;
-        Codec<Object> values = new UntimedForm((Codec<Object>) valueSerde);
-        return kind == StoreShape.Kind.KEY_VALUE
-                ? new KeyValueView<>(store, keys, values)
-                : WindowedViews.ofTask(store, keys, values, windowSizeMs, true);
+        return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), ValueForm.PLAIN, dropped);
     }
 
-    /** Of a store whose values lie with their times: both. */
-    @SuppressWarnings("unchecked") // a form of objects is one of T's
-    public static <T> Codec<ValueAndTimestamp<T>> timestamped(Codec<T> values) {
-        return (Codec<ValueAndTimestamp<T>>) (Codec<?>) new TimestampedForm((Codec<Object>) values);
+    /** Returns a view like {@link #of}, but without headers. */
+    public static StateStore timestamped(
+            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+        ValueForm form = store.spec().layout().hasTimestamp() ? ValueForm.TIMESTAMPED : ValueForm.PLAIN;
+        return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), form, dropped);
     }
 
-    /** A global store as processors see it. */
-    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
-    public static StateStore ofShared(String name, SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde) {
-        Codec<Object> keys = (Codec<Object>) keySerde;
-        Codec<Object> values = (Codec<Object>) valueSerde;
-        return shared.read(store -> store.spec().layout()) == ValueLayout.TIMESTAMPED
-                ? new SharedTimestamped(name, shared, keys, new TimestampedForm(values))
-                : new SharedView<>(name, shared, keys, values);
+    /** Returns the view of a global store that processors get. */
+    public static StateStore ofShared(SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs) {
+        StoreSpec spec = shared.read(KeyValueStore::spec);
+        return of(StoreAccess.ofShared(spec, shared, keySerde, valueSerde, windowSizeMs), ValueForm.of(spec));
     }
 
-    private static final class SharedTimestamped extends SharedView<Object, ValueAndTimestamp<Object>>
-            implements TimestampedKeyValueStore<Object, Object> {
-        SharedTimestamped(
-                String name, SharedStore shared, Codec<Object> keySerde, Codec<ValueAndTimestamp<Object>> valueSerde) {
-            super(name, shared, keySerde, valueSerde);
-        }
+    /** Returns a view whose values have a form that the store supports. */
+    public static StateStore of(StoreAccess access, ValueForm form) {
+        return of(access, form, () -> {});
     }
 
-    private static final class Timestamped extends KeyValueView<Object, ValueAndTimestamp<Object>>
-            implements TimestampedKeyValueStore<Object, Object> {
-        Timestamped(KeyValueStore store, Codec<Object> keySerde, Codec<ValueAndTimestamp<Object>> valueSerde) {
-            super(store, keySerde, valueSerde);
-        }
+    private static StateStore of(StoreAccess access, ValueForm form, Runnable dropped) {
+        return switch (access.spec().shape().kind()) {
+            case KEY_VALUE -> access.writable() != null ? KeyValueView.of(access, form) : SharedView.of(access, form);
+            case WINDOW -> WindowedViews.ofWindows(access, form);
+            case SESSION -> WindowedViews.ofSessions(access, form);
+            case VERSIONED -> VersionedViews.ofPartition(access, dropped);
+        };
     }
 
-    /** The form of a value behind a time that nobody asks for. */
-    private record UntimedForm(Codec<Object> values) implements Codec<Object> {
-        private static final long NO_TIMESTAMP = -1;
-
-        @Override
-        public void serialize(Object value, ByteSink into) {
-            into.writeLong(NO_TIMESTAMP);
-            SerdeMismatch.write(values, value, into);
-        }
-
-        @Override
-        public Object deserialize(byte[] bytes, int at, int length) {
-            return values.deserialize(bytes, at + Long.BYTES, length - Long.BYTES);
-        }
-    }
-
-    /** The form of a value with its time before it. */
-    private record TimestampedForm(Codec<Object> values) implements Codec<ValueAndTimestamp<Object>> {
-        @Override
-        public void serialize(ValueAndTimestamp<Object> value, ByteSink into) {
-            into.writeLong(value.timestamp());
-            SerdeMismatch.write(values, value.value(), into);
-        }
-
-        @Override
-        public ValueAndTimestamp<Object> deserialize(byte[] bytes, int at, int length) {
-            long timestampMs = java.nio.ByteBuffer.wrap(bytes).getLong(at);
-            return ValueAndTimestamp.makeAllowNullable(
-                    values.deserialize(bytes, at + Long.BYTES, length - Long.BYTES), timestampMs);
-        }
+    /** Returns a read-only view like another one, whose type the caller names. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    static <S> S readOnly(StoreAccess access, ValueForm form, IsolationLevel level) {
+        return (S) of(access.readOnly(level), form);
     }
 }

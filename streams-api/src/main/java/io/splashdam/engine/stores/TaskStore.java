@@ -3,21 +3,33 @@ package io.splashdam.engine.stores;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
+import io.splashdam.streams.query.Position;
+import io.splashdam.streams.query.PositionBound;
+import io.splashdam.streams.query.Query;
+import io.splashdam.streams.query.QueryConfig;
+import io.splashdam.streams.query.QueryResult;
 
 /**
  * Implements the life cycle for a view of a store that its task opens, commits and closes. Calls of {@code commit} and
  * {@code close} have no effect, because tests call them on the stores of the test driver.
  */
 public interface TaskStore extends StateStore {
-    /**
-     * Returns the store that this view shows. Only properties that never change may be read by other threads than its
-     * owner.
-     */
-    io.splashdam.state.KeyValueStore viewed();
+    /** Returns the partition that this view shows. */
+    StoreAccess access();
+
+    @Override
+    default <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
+        return BuiltInQueries.run(this, query, positionBound, config);
+    }
+
+    @Override
+    default Position getPosition() {
+        return access().read(store -> BuiltInQueries.position(store, access().isCommitted()));
+    }
 
     @Override
     default String name() {
-        return viewed().name();
+        return access().spec().name();
     }
 
     @Override
@@ -30,11 +42,11 @@ public interface TaskStore extends StateStore {
 
     @Override
     default boolean persistent() {
-        return viewed().spec().type() != StoreType.BuiltIn.IN_MEMORY;
+        return access().spec().type() != StoreType.BuiltIn.IN_MEMORY;
     }
 
     @Override
     default boolean isOpen() {
-        return viewed().isOpen();
+        return access().read(io.splashdam.state.KeyValueStore::isOpen);
     }
 }

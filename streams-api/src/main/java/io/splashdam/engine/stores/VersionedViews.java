@@ -3,14 +3,15 @@ package io.splashdam.engine.stores;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.state.ReadOnlyVersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedRecord;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /** Stores of versions, in their own types: of one task, or of all parts from outside. */
@@ -23,9 +24,8 @@ public final class VersionedViews {
         return new Parts<>(asked, partOf, keySerde, valueSerde);
     }
 
-    static <K, V> VersionedKeyValueStore<K, V> ofTask(
-            KeyValueStore store, Codec<K> keySerde, Codec<V> valueSerde, Runnable dropped) {
-        return new OfTask<>(store, keySerde, valueSerde, dropped);
+    static VersionedKeyValueStore<Object, Object> ofPartition(StoreAccess access, Runnable dropped) {
+        return new OfPartition(access, dropped);
     }
 
     private static <T> byte[] bytes(Codec<T> serde, T of) {
@@ -81,30 +81,38 @@ public final class VersionedViews {
         }
     }
 
-    private static final class OfTask<K, V> implements VersionedKeyValueStore<K, V>, TaskStore {
-        private final VersionedStore store;
-        private final Codec<K> keySerde;
-        private final Codec<V> valueSerde;
+    private static final class OfPartition implements VersionedKeyValueStore<Object, Object>, TaskStore {
+        private final StoreAccess access;
         private final Runnable dropped;
+        private final @Nullable VersionedStore own;
 
-        OfTask(KeyValueStore store, Codec<K> keySerde, Codec<V> valueSerde, Runnable dropped) {
+        OfPartition(StoreAccess access, Runnable dropped) {
+            this.access = access;
             this.dropped = dropped;
-            this.store = new VersionedStore(store);
-            this.keySerde = keySerde;
-            this.valueSerde = valueSerde;
+            this.own = access.writable() == null ? null : new VersionedStore(access.forWriting());
+        }
+
+        private <R extends @Nullable Object> R read(Function<VersionedStore, R> query) {
+            return own != null ? query.apply(own) : access.read(store -> query.apply(new VersionedStore(store)));
         }
 
         @Override
-        public KeyValueStore viewed() {
-            return store.entries();
+        public StoreAccess access() {
+            return access;
         }
 
         @Override
-        public long put(K key, @Nullable V value, long timestamp) {
-            return put(bytes(keySerde, key), timestamp, value == null ? null : bytes(valueSerde, value));
+        public VersionedKeyValueStore<Object, Object> readOnly(IsolationLevel isolationLevel) {
+            return StoreViews.readOnly(access, ValueForm.PLAIN, isolationLevel);
+        }
+
+        @Override
+        public long put(Object key, @Nullable Object value, long timestamp) {
+            return put(bytes(access.keys(), key), timestamp, value == null ? null : bytes(access.values(), value));
         }
 
         private long put(byte[] key, long timestamp, byte @Nullable [] value) {
+            VersionedStore store = own != null ? own : new VersionedStore(access.forWriting());
             long validTo = store.put(key, timestamp, value);
             if (validTo == PUT_RETURN_CODE_NOT_PUT) {
                 dropped.run();
@@ -113,25 +121,31 @@ public final class VersionedViews {
         }
 
         @Override
-        public @Nullable VersionedRecord<V> delete(K key, long timestamp) {
-            byte[] deleted = bytes(keySerde, key);
-            VersionedStore.Version valid = store.get(deleted, timestamp);
-            return put(deleted, timestamp, null) == PUT_RETURN_CODE_NOT_PUT ? null : typed(valid, valueSerde);
+        public @Nullable VersionedRecord<Object> delete(Object key, long timestamp) {
+            byte[] deleted = bytes(access.keys(), key);
+            VersionedStore.Version valid =
+                    this.<VersionedStore.@Nullable Version>read(store -> store.get(deleted, timestamp));
+            return put(deleted, timestamp, null) == PUT_RETURN_CODE_NOT_PUT ? null : typed(valid, access.values());
         }
 
         @Override
-        public @Nullable VersionedRecord<V> get(K key) {
-            return typed(store.get(bytes(keySerde, key)), valueSerde);
+        public @Nullable VersionedRecord<Object> get(Object key) {
+            byte[] wanted = bytes(access.keys(), key);
+            return typed(this.<VersionedStore.@Nullable Version>read(store -> store.get(wanted)), access.values());
         }
 
         @Override
-        public @Nullable VersionedRecord<V> get(K key, long asOfTimestamp) {
-            return typed(store.get(bytes(keySerde, key), asOfTimestamp), valueSerde);
+        public @Nullable VersionedRecord<Object> get(Object key, long asOfTimestamp) {
+            byte[] wanted = bytes(access.keys(), key);
+            return typed(
+                    this.<VersionedStore.@Nullable Version>read(store -> store.get(wanted, asOfTimestamp)),
+                    access.values());
         }
 
         @Override
-        public List<VersionedRecord<V>> versions(K key, long fromTimestamp, long toTimestamp) {
-            return typedAll(store.versions(bytes(keySerde, key), fromTimestamp, toTimestamp), valueSerde);
+        public List<VersionedRecord<Object>> versions(Object key, long fromTimestamp, long toTimestamp) {
+            byte[] wanted = bytes(access.keys(), key);
+            return typedAll(read(store -> store.versions(wanted, fromTimestamp, toTimestamp)), access.values());
         }
     }
 }

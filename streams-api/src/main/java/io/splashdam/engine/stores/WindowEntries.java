@@ -12,7 +12,9 @@ import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.WindowStoreIterator;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,21 @@ public final class WindowEntries<K, V> {
         return new Walk(query, Math.max(0, part), part < 0 ? parts : part + 1, isBackward);
     }
 
+    /** Returns the sessions of the first part that end between two times, in the order of their ends. All are read at once. */
+    KeyValueIterator<Windowed<K>, V> sessionsByEnd(long fromMs, long toMs) {
+        Walk walk = new Walk(new StorePage.Query(null, null, fromMs, toMs), 0, 1, false);
+        while (walk.part == 0) {
+            walk.turn();
+        }
+        List<StorePage.Entry> sorted = walk.page.stream()
+                .filter(entry -> entry.endMs() <= toMs)
+                .sorted(Comparator.comparingLong(StorePage.Entry::endMs))
+                .toList();
+        walk.page.clear();
+        walk.page.addAll(sorted);
+        return walk;
+    }
+
     private int prefixBytes(KeyValueStore store) {
         return isPrefixKept ? 0 : store.spec().layout().prefixBytes();
     }
@@ -157,7 +174,7 @@ public final class WindowEntries<K, V> {
             StorePage.Entry entry = page.element();
             boolean isSession = windowSizeMs < 0;
             return new Windowed<>(
-                    keySerde.deserialize(entry.key(), 0, entry.key().length),
+                    FormCodec.key(keySerde, entry.key(), valueSerde, entry.value()),
                     isSession
                             ? new SessionWindow(entry.startMs(), entry.endMs())
                             : TimeWindow.ofSize(entry.startMs(), windowSizeMs));

@@ -2,21 +2,24 @@ package io.splashdam.engine.stores;
 
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.state.AggregationWithHeaders;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
 import io.splashdam.streams.state.SessionStore;
+import io.splashdam.streams.state.SessionStoreWithHeaders;
 import io.splashdam.streams.state.TimestampedWindowStore;
+import io.splashdam.streams.state.TimestampedWindowStoreWithHeaders;
 import io.splashdam.streams.state.ValueAndTimestamp;
+import io.splashdam.streams.state.ValueTimestampHeaders;
 import io.splashdam.streams.state.WindowStore;
 import io.splashdam.streams.state.WindowStoreIterator;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /** Stores of windows and sessions, in their own types: of one task, or of all parts from outside. */
@@ -34,44 +37,23 @@ public final class WindowedViews {
         return new Sessions<>(entries, partOf);
     }
 
-    private static WindowEntries.Asked only(KeyValueStore store) {
-        return new WindowEntries.Asked() {
-            @Override
-            public <R> R ask(int part, Function<KeyValueStore, R> question) {
-                return question.apply(store);
-            }
+    static StateStore ofWindows(StoreAccess access, ValueForm form) {
+        return switch (form) {
+            case PLAIN -> new TaskWindows<>(access, form);
+            case TIMESTAMPED -> new TaskTimestampedWindows(access);
+            case HEADERS -> new TaskWindowsWithHeaders(access);
         };
     }
 
-    static StateStore ofTask(KeyValueStore store, Codec<Object> keySerde, Codec<Object> valueSerde, long windowSizeMs) {
-        return ofTask(store, keySerde, valueSerde, windowSizeMs, false);
+    static StateStore ofSessions(StoreAccess access, ValueForm form) {
+        return form == ValueForm.HEADERS ? new TaskSessionsWithHeaders(access) : new TaskSessions<>(access, form);
     }
 
-    /** @param isPrefixKept true: the serde reads what lies before the value, too */
-    static StateStore ofTask(
-            KeyValueStore store,
-            Codec<Object> keySerde,
-            Codec<Object> valueSerde,
-            long windowSizeMs,
-            boolean isPrefixKept) {
-        return switch (store.spec().shape().kind()) {
-            case WINDOW ->
-                new TaskWindows<>(
-                        store,
-                        valueSerde,
-                        new WindowEntries<>(1, only(store), keySerde, valueSerde, windowSizeMs, isPrefixKept));
-            case SESSION ->
-                new TaskSessions<>(
-                        store, valueSerde, new WindowEntries<>(1, only(store), keySerde, valueSerde, -1, isPrefixKept));
-            case KEY_VALUE, VERSIONED ->
-                throw new IllegalArgumentException("Expected windows or sessions in " + store.name());
-        };
-    }
-
-    static TimestampedWindowStore<Object, Object> ofTimestampedTask(
-            KeyValueStore store, Codec<Object> keySerde, Codec<ValueAndTimestamp<Object>> stored, long windowSizeMs) {
-        return new TaskTimestampedWindows(
-                store, stored, new WindowEntries<>(1, only(store), keySerde, stored, windowSizeMs, true));
+    // The application names the types that the topology gave the store.
+    @SuppressWarnings("unchecked")
+    private static <K, V> WindowEntries<K, V> entriesOf(StoreAccess access, ValueForm form, long windowSizeMs) {
+        return new WindowEntries<>(
+                1, access, (Codec<K>) access.keys(), (Codec<V>) access.values(form), windowSizeMs, true);
     }
 
     private static class Windows<K, V> implements ReadOnlyWindowStore<K, V> {
@@ -145,19 +127,34 @@ public final class WindowedViews {
     }
 
     private static class TaskWindows<K, V> extends Windows<K, V> implements WindowStore<K, V>, TaskStore {
-        private final io.splashdam.state.WindowStore store;
-        private final Codec<V> valueSerde;
+        private final StoreAccess access;
+        private final ValueForm form;
+        private final Codec<Object> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
+        private io.splashdam.state.@Nullable WindowStore store;
 
-        TaskWindows(KeyValueStore store, Codec<V> valueSerde, WindowEntries<K, V> entries) {
-            super(entries, key -> 0);
-            this.store = new io.splashdam.state.WindowStore(store);
-            this.valueSerde = valueSerde;
+        TaskWindows(StoreAccess access, ValueForm form) {
+            super(entriesOf(access, form, access.windowSizeMs()), key -> 0);
+            this.access = access;
+            this.form = form;
+            this.valueSerde = access.values(form);
+        }
+
+        private io.splashdam.state.WindowStore forWriting() {
+            if (store == null) {
+                store = new io.splashdam.state.WindowStore(access.forWriting());
+            }
+            return store;
         }
 
         @Override
-        public KeyValueStore viewed() {
-            return store.entries();
+        public StoreAccess access() {
+            return access;
+        }
+
+        @Override
+        public ReadOnlyWindowStore<K, V> readOnly(IsolationLevel isolationLevel) {
+            return StoreViews.readOnly(access, form, isolationLevel);
         }
 
         @Override
@@ -189,21 +186,39 @@ public final class WindowedViews {
 
         @Override
         public void put(K key, @Nullable V value, long windowStartMs) {
-            store.put(entries.bytes(key), windowStartMs, value == null ? null : serialized(valueSerde, value, bytes));
+            forWriting()
+                    .put(
+                            access.keyOfChange(key, valueSerde, value, bytes),
+                            windowStartMs,
+                            serialized(valueSerde, value, bytes));
         }
     }
 
     private static final class TaskTimestampedWindows extends TaskWindows<Object, ValueAndTimestamp<Object>>
             implements TimestampedWindowStore<Object, Object> {
-        TaskTimestampedWindows(
-                KeyValueStore store,
-                Codec<ValueAndTimestamp<Object>> stored,
-                WindowEntries<Object, ValueAndTimestamp<Object>> entries) {
-            super(store, stored, entries);
+        TaskTimestampedWindows(StoreAccess access) {
+            super(access, ValueForm.TIMESTAMPED);
         }
     }
 
-    private static <V> byte[] serialized(Codec<V> serde, V value, ByteSink bytes) {
+    private static final class TaskWindowsWithHeaders extends TaskWindows<Object, ValueTimestampHeaders<Object>>
+            implements TimestampedWindowStoreWithHeaders<Object, Object> {
+        TaskWindowsWithHeaders(StoreAccess access) {
+            super(access, ValueForm.HEADERS);
+        }
+    }
+
+    private static final class TaskSessionsWithHeaders extends TaskSessions<Object, AggregationWithHeaders<Object>>
+            implements SessionStoreWithHeaders<Object, Object> {
+        TaskSessionsWithHeaders(StoreAccess access) {
+            super(access, ValueForm.HEADERS);
+        }
+    }
+
+    private static byte @Nullable [] serialized(Codec<Object> serde, @Nullable Object value, ByteSink bytes) {
+        if (value == null || FormCodec.isEmpty(serde, value)) {
+            return null;
+        }
         bytes.clear();
         serde.serialize(value, bytes);
         return Arrays.copyOf(bytes.array(), bytes.size());
@@ -260,29 +275,50 @@ public final class WindowedViews {
         }
     }
 
-    private static final class TaskSessions<K, V> extends Sessions<K, V> implements SessionStore<K, V>, TaskStore {
-        private final io.splashdam.state.SessionStore store;
-        private final Codec<V> valueSerde;
+    private static class TaskSessions<K, V> extends Sessions<K, V> implements SessionStore<K, V>, TaskStore {
+        private final StoreAccess access;
+        private final ValueForm form;
+        private final Codec<Object> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
+        private io.splashdam.state.@Nullable SessionStore store;
 
-        TaskSessions(KeyValueStore store, Codec<V> valueSerde, WindowEntries<K, V> entries) {
-            super(entries, key -> 0);
-            this.store = new io.splashdam.state.SessionStore(store);
-            this.valueSerde = valueSerde;
+        TaskSessions(StoreAccess access, ValueForm form) {
+            super(entriesOf(access, form, -1), key -> 0);
+            this.access = access;
+            this.form = form;
+            this.valueSerde = access.values(form);
+        }
+
+        private io.splashdam.state.SessionStore forWriting() {
+            if (store == null) {
+                store = new io.splashdam.state.SessionStore(access.forWriting());
+            }
+            return store;
         }
 
         @Override
-        public KeyValueStore viewed() {
-            return store.entries();
+        public StoreAccess access() {
+            return access;
+        }
+
+        @Override
+        public ReadOnlySessionStore<K, V> readOnly(IsolationLevel isolationLevel) {
+            return StoreViews.readOnly(access, form, isolationLevel);
         }
 
         @Override
         public void put(Windowed<K> session, @Nullable V value) {
-            store.put(
-                    entries.bytes(session.key()),
-                    session.window().start(),
-                    session.window().end(),
-                    value == null ? null : serialized(valueSerde, value, bytes));
+            forWriting()
+                    .put(
+                            access.keyOfChange(session.key(), valueSerde, value, bytes),
+                            session.window().start(),
+                            session.window().end(),
+                            serialized(valueSerde, value, bytes));
+        }
+
+        @Override
+        public KeyValueIterator<Windowed<K>, V> findSessions(long earliestSessionEndTime, long latestSessionEndTime) {
+            return entries.sessionsByEnd(earliestSessionEndTime, latestSessionEndTime);
         }
 
         @Override

@@ -7,10 +7,11 @@ import io.splashdam.engine.operator.Punctuations;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.WatermarkSource;
+import io.splashdam.engine.serde.HeadersCodec;
 import io.splashdam.engine.time.CombinedWatermark;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateStores;
-import io.splashdam.state.ValueLayout;
+import io.splashdam.state.StoredHeaders;
 import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TaskId;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,7 @@ public final class Task implements AutoCloseable {
     private final Map<String, Outputs.TopicOutput> changelogs;
     private final TaskProgress taskProgress;
     private final Punctuations punctuations;
+    private final TaskPosition position;
     private long forwardedWatermarkMs = TaskProgress.NONE;
     private final RecordBatch timed = new RecordBatch();
 
@@ -49,6 +52,7 @@ public final class Task implements AutoCloseable {
             TaskProgress taskProgress,
             Punctuations punctuations) {
         this.id = id;
+        this.position = new TaskPosition(id.partition());
         this.sources = sources;
         this.operators = operators;
         operators.forEach((name, operator) -> {
@@ -73,6 +77,11 @@ public final class Task implements AutoCloseable {
         return id;
     }
 
+    /** Returns the input offsets that the stores reflect. */
+    public TaskPosition position() {
+        return position;
+    }
+
     /** Returns the stores of the task, or null if it has none. */
     public @Nullable StateStores stores() {
         return stores;
@@ -95,6 +104,14 @@ public final class Task implements AutoCloseable {
     public void process(String topic, int partition, long baseOffset, RecordBatch batch) {
         TaskSource source = taskSource(topic);
         taskProgress.beginBatch(source.topicInLog(), partition, baseOffset);
+        long lastOffset = batch.count() == 0 ? TaskProgress.NONE : taskProgress.offset(batch.origin(batch.count() - 1));
+        process(source, batch);
+        if (stores != null && lastOffset != TaskProgress.NONE) {
+            position.onProcessed(source.topicInLog(), partition, lastOffset);
+        }
+    }
+
+    private void process(TaskSource source, RecordBatch batch) {
         batch.keys().serde(source.keySerde());
         ChangeCodec changeCodec = source.changes();
         if (changeCodec != null) {
@@ -324,9 +341,15 @@ public final class Task implements AutoCloseable {
         for (int i = 0; i < store.dirtyCount(); i++) {
             int slot = store.dirtySlot(i);
             int valueLength = store.valueLength(slot);
-            boolean hasTimestamp = valueLength >= 0 && store.spec().layout() == ValueLayout.TIMESTAMPED;
+            boolean hasTimestamp = valueLength >= 0 && store.spec().layout().hasTimestamp();
             int keyAt = store.keyAt(slot) + keyPrefixBytes;
             int keyLength = store.keyLength(slot) - keyPrefixBytes;
+            int valueAt = store.valueAt(slot) + prefixBytes;
+            List<Header> headers = List.of();
+            if (store.spec().hasHeadersAt(arena, store.keyAt(slot), store.keyLength(slot))) {
+                headers = HeadersCodec.ofChange(store, slot);
+                valueAt = valueLength < 0 ? valueAt : StoredHeaders.end(arena, valueAt);
+            }
             // The retention of the changelog depends on the timestamps. An entry without a timestamp gets the time in
             // its key, if there is one.
             changelog.append(
@@ -338,9 +361,9 @@ public final class Task implements AutoCloseable {
                     keyAt,
                     keyLength,
                     arena,
-                    store.valueAt(slot) + prefixBytes,
-                    valueLength < 0 ? -1 : valueLength - prefixBytes,
-                    List.of());
+                    valueAt,
+                    valueLength < 0 ? -1 : store.valueAt(slot) + valueLength - valueAt,
+                    headers);
         }
     }
 
@@ -354,6 +377,7 @@ public final class Task implements AutoCloseable {
         taskProgress.clearCommitRequest();
         if (stores != null) {
             stores.onCommitBegun();
+            position.onCommitBegun();
         }
     }
 
@@ -361,6 +385,7 @@ public final class Task implements AutoCloseable {
     public void onCommitted(Map<String, Long> positions, long nowMs) {
         if (stores != null) {
             stores.commit(new LinkedHashMap<>(positions), nowMs);
+            position.onCommitted();
         }
     }
 

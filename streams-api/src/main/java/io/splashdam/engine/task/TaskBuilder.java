@@ -1,5 +1,6 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.engine.operator.DeferringOperator;
 import io.splashdam.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
@@ -15,6 +16,7 @@ import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.TaskThread;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.QuerySettings;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.time.CombinedWatermark;
 import io.splashdam.engine.topology.FlushStages;
@@ -55,6 +57,7 @@ public final class TaskBuilder {
     private final Map<String, Operator> operators = new LinkedHashMap<>();
     private final TaskProgress taskProgress;
     private final Map<String, Object> shared = new HashMap<>();
+    private final DelayedStores delayedStores = new DelayedStores();
     private final FailurePolicy policy;
     private final Punctuations punctuations;
 
@@ -146,6 +149,10 @@ public final class TaskBuilder {
      */
     public Task build(@Nullable StateStores stores) {
         taskProgress.wallClock(environment.nowMs());
+        if (stores != null
+                && QuerySettings.allowsCommittedReads(environment.serdes().appConfigs())) {
+            stores.all().forEach(KeyValueStore::allowCommittedReads);
+        }
         Set<String> oneAtATime = RowByRowNodes.of(part);
         for (TopologyNode topologyNode : part.nodes()) {
             outputs.put(
@@ -168,7 +175,7 @@ public final class TaskBuilder {
                 changelogs.put(store.name(), environment.outputs().topic(topic));
             }
         }
-        return new Task(
+        Task task = new Task(
                 new TaskId(part.id(), partition),
                 sources,
                 FlushStages.of(topology),
@@ -177,6 +184,17 @@ public final class TaskBuilder {
                 changelogs,
                 taskProgress,
                 punctuations);
+        if (stores != null) {
+            setPositions(task, stores);
+        }
+        return task;
+    }
+
+    private void setPositions(Task task, StateStores stores) {
+        Set<String> delayed = delayedStores.of(part);
+        for (KeyValueStore store : stores.all()) {
+            store.setInputPosition(task.position().ofStore(store.spec().isLogged(), delayed.contains(store.name())));
+        }
     }
 
     private Output output(String node) {
@@ -189,6 +207,9 @@ public final class TaskBuilder {
 
     private void join(TopologyNode topologyNode, Operator operator) {
         operators.put(topologyNode.name(), operator);
+        if (operator instanceof DeferringOperator) {
+            delayedStores.addHolding(topologyNode.name());
+        }
         boolean isGuarded = topologyNode instanceof ProcessorNode processor
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
@@ -432,6 +453,14 @@ public final class TaskBuilder {
         }
 
         @Override
+        public void declareTable(String store, boolean isHeldUntilCommit) {
+            delayedStores.addTableWriter(node.name(), store);
+            if (isHeldUntilCommit) {
+                delayedStores.addHolding(node.name());
+            }
+        }
+
+        @Override
         public boolean isCaching() {
             return environment.isCaching()
                     // Event time would overtake changes that are held back until the commit.
@@ -446,8 +475,10 @@ public final class TaskBuilder {
 
         @Override
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.forStore(
-                    environment.serdes().value(node.name(), chosen), topology.storeTopic(applicationId(), store));
+            return Codecs.forStoreValues(
+                    environment.serdes().value(node.name(), chosen),
+                    topology.storeTopic(applicationId(), store),
+                    topology.hasHeaders(store));
         }
 
         @Override

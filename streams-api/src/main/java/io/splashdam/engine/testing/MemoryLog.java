@@ -209,6 +209,9 @@ public final class MemoryLog implements LogClient {
             byte[] key = record.key() == null ? NOTHING : record.key();
             byte[] value = record.value();
             byte[] bytes = value == null ? NOTHING : value;
+            if (sink.needsHeaders()) {
+                record.headers().forEach(header -> sink.acceptHeader(header.key(), header.value()));
+            }
             sink.accept(record.timestampMs(), key, 0, key.length, bytes, 0, value == null ? -1 : bytes.length);
             return fromOffset + 1;
         }

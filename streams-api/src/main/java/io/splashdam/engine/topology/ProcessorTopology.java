@@ -1,12 +1,15 @@
 package io.splashdam.engine.topology;
 
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.TopologyDescription;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Represents the processing graph of an application. It is created by a {@code StreamsBuilder}, or node by node with
@@ -166,5 +169,18 @@ public class ProcessorTopology {
             }
         }
         return applicationId + "-" + store + "-changelog";
+    }
+
+    /** Returns the specification of a store or global store, if a node uses one with this name. */
+    public final Optional<StoreSpec> storeSpec(String store) {
+        return Stream.concat(subTopologies().stream(), globals().stream())
+                .flatMap(part -> part.stores().stream())
+                .filter(spec -> spec.name().equals(store))
+                .findFirst();
+    }
+
+    /** Returns true if the values of a store have headers. */
+    public final boolean hasHeaders(String store) {
+        return storeSpec(store).filter(spec -> spec.layout().hasHeaders()).isPresent();
     }
 }

@@ -36,6 +36,25 @@ public final class QueryableStoreTypes {
         return new SessionStoreType<>();
     }
 
+    /** Returns the type of a key-value store with headers (KIP-1271). */
+    public static <K, V>
+            QueryableStoreType<ReadOnlyKeyValueStore<K, ValueTimestampHeaders<V>>>
+                    timestampedKeyValueStoreWithHeaders() {
+        return new StoreView<>(StoreView.Kind.KEY_VALUE_WITH_HEADERS);
+    }
+
+    /** Returns the type of a window store with headers (KIP-1271). */
+    public static <K, V>
+            QueryableStoreType<ReadOnlyWindowStore<K, ValueTimestampHeaders<V>>> timestampedWindowStoreWithHeaders() {
+        return new StoreView<>(StoreView.Kind.WINDOW_WITH_HEADERS);
+    }
+
+    /** Returns the type of a session store with headers (KIP-1271). */
+    public static <K, V>
+            QueryableStoreType<ReadOnlySessionStore<K, AggregationWithHeaders<V>>> sessionStoreWithHeaders() {
+        return new StoreView<>(StoreView.Kind.SESSION_WITH_HEADERS);
+    }
+
     /** The type that {@link #keyValueStore} returns. */
     public static class KeyValueStoreType<K, V> extends StoreView<ReadOnlyKeyValueStore<K, V>> {
         KeyValueStoreType() {

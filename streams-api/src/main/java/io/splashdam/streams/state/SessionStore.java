@@ -14,4 +14,12 @@ public interface SessionStore<K, V> extends StateStore, ReadOnlySessionStore<K, 
 
     /** Removes a session. */
     void remove(Windowed<K> session);
+
+    /**
+     * Returns the sessions of all keys that end between two times, in the order of their ends. The times are inclusive
+     * and in milliseconds since 1970. The built-in stores support this; by default it is not supported.
+     */
+    default KeyValueIterator<Windowed<K>, V> findSessions(long earliestSessionEndTime, long latestSessionEndTime) {
+        throw new UnsupportedOperationException("This API is not supported by this implementation of SessionStore.");
+    }
 }

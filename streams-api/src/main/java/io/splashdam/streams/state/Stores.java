@@ -139,4 +139,32 @@ public final class Stores {
                 StoreShape.session(supplier.retentionPeriod()),
                 new StoreSerdes(keySerde, valueSerde));
     }
+
+    /** Returns the builder of a key-value store whose values have timestamps and headers (KIP-1271). */
+    public static <K, V>
+            StoreBuilder<TimestampedKeyValueStoreWithHeaders<K, V>> timestampedKeyValueStoreWithHeadersBuilder(
+                    KeyValueBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new BuiltInStoreBuilder<>(
+                supplier, ValueLayout.TIMESTAMPED_HEADERS, StoreShape.KEY_VALUE, new StoreSerdes(keySerde, valueSerde));
+    }
+
+    /** Returns the builder of a window store whose values have timestamps and headers (KIP-1271). */
+    public static <K, V> StoreBuilder<TimestampedWindowStoreWithHeaders<K, V>> timestampedWindowStoreWithHeadersBuilder(
+            WindowBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new BuiltInStoreBuilder<>(
+                supplier,
+                ValueLayout.TIMESTAMPED_HEADERS,
+                StoreShape.window(supplier.retentionPeriod(), supplier.retainDuplicates()),
+                new StoreSerdes(keySerde, valueSerde, supplier.windowSize()));
+    }
+
+    /** Returns the builder of a session store whose values have headers (KIP-1271). */
+    public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>> sessionStoreWithHeadersBuilder(
+            SessionBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return new BuiltInStoreBuilder<>(
+                supplier,
+                ValueLayout.HEADERS,
+                StoreShape.session(supplier.retentionPeriod()),
+                new StoreSerdes(keySerde, valueSerde));
+    }
 }

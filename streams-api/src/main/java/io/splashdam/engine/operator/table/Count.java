@@ -43,11 +43,16 @@ public final class Count implements Operator {
     public void process(RecordBatch in) {
         int[] slots = state.slots(in);
         KeyValueStore store = state.store();
+        boolean hasHeaders = store.spec().layout().hasHeaders();
         for (int row = 0; row < in.count(); row++) {
             int slot = slots[row];
             if (slot >= 0) {
                 state.expireIfDue(slot, in, row);
                 state.copyOldValue(slot, 0L);
+                if (hasHeaders) {
+                    incrementWithHeaders(slot, in, row);
+                    continue;
+                }
                 boolean isPresent = store.isPresent(slot);
                 if (!isPresent) {
                     store.prepareUpdate(slot, in.timestampMs(row));
@@ -66,6 +71,13 @@ public final class Count implements Operator {
             }
         }
         state.forward();
+    }
+
+    /** The counter cannot be changed in place, because headers of any length precede it. */
+    private void incrementWithHeaders(int slot, RecordBatch in, int row) {
+        long timestampMs = Math.max(in.timestampMs(row), state.timestampMs(slot, Long.MIN_VALUE));
+        state.put(slot, state.value(slot) instanceof Long count ? count + 1 : 1L, timestampMs);
+        state.changed(slot, in, row, timestampMs);
     }
 
     @Override

@@ -78,6 +78,7 @@ public final class TableState {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.isCaching = context.isCaching() && store.isCached() && versions == null;
+        context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
         this.deletedAtMs = context.shared("deletions of " + store.name(), HashMap::new);
         if (isOldValueSent && isCaching) {

@@ -5,7 +5,6 @@ import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.ValueLayout;
 
 /** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
 final class WindowedLookup implements TableView.Lookup {
@@ -67,7 +66,7 @@ final class WindowedLookup implements TableView.Lookup {
     /** Returns the timestamp of a value. For a session, this is its end. */
     @Override
     public long timestampMs(int row) {
-        if (store.spec().layout() == ValueLayout.TIMESTAMPED) {
+        if (store.spec().layout().hasTimestamp()) {
             return TableState.readLong(values.bytes(), values.at(row) - TableState.TIMESTAMP_BYTES);
         }
         int slot = slots[row];

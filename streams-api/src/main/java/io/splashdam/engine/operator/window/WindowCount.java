@@ -9,7 +9,9 @@ import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.HeadersCodec;
 import io.splashdam.engine.serde.StandardCodecs;
+import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -23,14 +25,23 @@ import org.jspecify.annotations.Nullable;
 public final class WindowCount implements Operator {
     private static final int VALUE_BYTES = TableState.TIMESTAMP_BYTES + Long.BYTES;
 
+    private static final Codec<Long> WITH_HEADERS = new HeadersCodec<>(StandardCodecs.LONG);
+
+    private final boolean hasHeaders;
     private final WindowedTable table;
     private final WindowSlots slots;
     private final @Nullable ClosedWindowEmitter closed;
 
     private WindowCount(OperatorContext context, AggregateStore store, Windows<?> windows, WindowedChanges changes) {
         Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
+        hasHeaders = context.store(store.name()).spec().layout().hasHeaders();
         table = new WindowedTable(
-                context, store, keys, Codecs.timeWindowed(keys, windows.size()), StandardCodecs.LONG, changes);
+                context,
+                store,
+                keys,
+                Codecs.timeWindowed(keys, windows.size()),
+                hasHeaders ? WITH_HEADERS : StandardCodecs.LONG,
+                changes);
         WindowStore windowed = new WindowStore(table.store());
         slots = new WindowSlots(
                 windows, windowed, table, context.progress(), LateRecords.of(context, changes.isLateForwarded()));
@@ -85,6 +96,10 @@ public final class WindowCount implements Operator {
         KeyValueStore store = table.store();
         table.copyOldValue(slot, 0L);
         boolean isPresent = store.isPresent(slot);
+        if (hasHeaders) {
+            incrementWithHeaders(in, row, slot);
+            return;
+        }
         int at = store.reserve(slot, VALUE_BYTES);
         byte[] arena = store.arena();
         long timestampMs = in.timestampMs(row);
@@ -95,6 +110,22 @@ public final class WindowCount implements Operator {
         }
         TableState.writeLong(arena, at, timestampMs);
         TableState.writeLong(arena, at + TableState.TIMESTAMP_BYTES, count);
+        table.changed(slot, timestampMs, in, row);
+    }
+
+    /** The counter cannot be changed in place, because headers of any length precede it. */
+    private void incrementWithHeaders(RecordBatch in, int row, int slot) {
+        KeyValueStore store = table.store();
+        long timestampMs = in.timestampMs(row);
+        long count = 1;
+        if (store.isPresent(slot)) {
+            timestampMs = Math.max(timestampMs, TableState.readLong(store.arena(), store.valueAt(slot)));
+            count += TableState.readLong(store.arena(), store.valueAt(slot) + store.valueLength(slot) - Long.BYTES);
+        }
+        ByteSink value = new ByteSink(VALUE_BYTES + 1);
+        value.writeLong(timestampMs);
+        WITH_HEADERS.serialize(count, value);
+        store.put(slot, value.array(), 0, value.size());
         table.changed(slot, timestampMs, in, row);
     }
 

@@ -12,7 +12,6 @@ import io.splashdam.engine.time.Emit;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
-import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.Arrays;
 import java.util.List;
@@ -69,6 +68,7 @@ final class WindowedTable {
         this.output = context.output();
         this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
         this.isCaching = isOnClose || (context.isCaching() && spec.isCached());
+        context.declareTable(spec.name(), isCaching && !isOnClose);
         this.isOldValueSent = changes.requirements().isOldValueRequired();
         if (isCaching && isOldValueSent && !isOnClose) {
             store.keepCommittedValues();
@@ -282,7 +282,7 @@ final class WindowedTable {
      * window is returned.
      */
     private long timeMs(int slot) {
-        if (store.isPresent(slot) && store.spec().layout() == ValueLayout.TIMESTAMPED) {
+        if (store.isPresent(slot) && store.spec().layout().hasTimestamp()) {
             return TableState.readLong(store.arena(), store.valueAt(slot));
         }
         return store.spec()

@@ -2,6 +2,7 @@ package io.splashdam.streams.state.internals;
 
 import io.splashdam.streams.state.QueryableStoreType;
 import java.util.List;
+import org.apache.kafka.common.IsolationLevel;
 
 /** Finds the partitions of a store that this instance has; see {@link QueryableStoreType#create}. Thread-safe. */
 public interface StateStoreProvider {
@@ -11,4 +12,9 @@ public interface StateStoreProvider {
      * @throws io.splashdam.streams.errors.InvalidStateStoreException if there is none, or the type does not accept them
      */
     <T> List<T> stores(String storeName, QueryableStoreType<T> queryableStoreType);
+
+    /** Returns the isolation level of queries that do not choose one. */
+    default IsolationLevel defaultIsolationLevel() {
+        return IsolationLevel.READ_UNCOMMITTED;
+    }
 }

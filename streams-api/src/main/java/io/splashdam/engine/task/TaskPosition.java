@@ -1,0 +1,78 @@
+package io.splashdam.engine.task;
+
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.state.InputPosition;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tracks the input offsets that the stores of a task reflect, once for each batch.
+ *
+ * <pre>
+ *   started ─► processed ─commit begins─► flushed ─commit ends─► committed
+ * </pre>
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class TaskPosition {
+    private final int partition;
+    private final Map<TopicPartition, Long> started = new HashMap<>();
+    private final Map<TopicPartition, Long> processed = new HashMap<>();
+    private Map<TopicPartition, Long> flushed = Map.of();
+    private Map<TopicPartition, Long> committed = Map.of();
+
+    TaskPosition(int partition) {
+        this.partition = partition;
+    }
+
+    /** Records the committed offset from which an input is read. The restored stores reflect all records before it. */
+    public void onStarted(TopicPartition input, long nextOffset) {
+        if (nextOffset > 0) {
+            started.put(input, nextOffset - 1);
+        }
+    }
+
+    void onProcessed(String topic, int inputPartition, long lastOffset) {
+        processed.put(new TopicPartition(topic, inputPartition), lastOffset);
+    }
+
+    void onCommitBegun() {
+        if (!flushed.equals(processed)) {
+            flushed = Map.copyOf(processed);
+        }
+    }
+
+    void onCommitted() {
+        committed = flushed;
+    }
+
+    /**
+     * Returns the position of a store.
+     *
+     * @param isRestored false if the store may have lost what was processed before the start
+     * @param isDelayed true if records may reach the store only when a commit begins
+     */
+    InputPosition ofStore(boolean isRestored, boolean isDelayed) {
+        return new InputPosition() {
+            @Override
+            public int partition() {
+                return partition;
+            }
+
+            @Override
+            public Map<String, Map<Integer, Long>> offsets(boolean isCommitted) {
+                Map<TopicPartition, Long> all = new HashMap<>(isRestored ? started : Map.of());
+                all.putAll(isCommitted ? committed : isDelayed ? flushed : processed);
+                return byTopic(all);
+            }
+        };
+    }
+
+    /** Groups offsets by topic and partition. */
+    public static Map<String, Map<Integer, Long>> byTopic(Map<TopicPartition, Long> offsets) {
+        Map<String, Map<Integer, Long>> grouped = new HashMap<>();
+        offsets.forEach((input, offset) ->
+                grouped.computeIfAbsent(input.topic(), any -> new HashMap<>()).put(input.partition(), offset));
+        return grouped;
+    }
+}
