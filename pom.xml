@@ -380,9 +380,6 @@
                 <excludeArtifact>splashdam-junit-spring-test</excludeArtifact>
                 <excludeArtifact>splashdam-streams-oracle</excludeArtifact>
                 <excludeArtifact>splashdam-drop-in-test</excludeArtifact>
-                <!-- These two have no jars of sources and Javadoc yet, which Maven Central requires. -->
-                <excludeArtifact>kafka-streams</excludeArtifact>
-                <excludeArtifact>kafka-streams-test-utils</excludeArtifact>
                 <excludeArtifact>splashdam-samples</excludeArtifact>
                 <excludeArtifact>splashdam-spring-boot-sample</excludeArtifact>
                 <excludeArtifact>splashdam-perf</excludeArtifact>
@@ -445,6 +442,11 @@
     <profile>
       <id>soak</id>
       <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
+      <modules>
+        <module>streams-api/drop-in/frameworks/avro</module>
+        <module>streams-api/drop-in/frameworks/cloud-stream</module>
+        <module>streams-api/drop-in/frameworks/quarkus</module>
+      </modules>
     </profile>
   </profiles>
 </project>

@@ -57,14 +57,47 @@
   </build>
   <profiles>
     <profile>
-      <!-- Not for the class path: so that Kafka's jars are there before the long tests of this module run. -->
+      <!-- Not for the class path: so that these programs are there before the long tests of this module run. -->
       <id>soak</id>
       <dependencies>
         <dependency>
           <groupId>io.splashdam.foreign</groupId><artifactId>foreign-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
+        <dependency>
+          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-avro</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-cloud-stream</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-quarkus</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- For LibrariesTest. -->
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>generate-test-resources</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-scala_2.13</artifactId><version>${kafka.examples.version}</version></artifactItem>
+                    <artifactItem><groupId>com.bakdata.fluent-kafka-streams-tests</groupId><artifactId>fluent-kafka-streams-tests</artifactId><version>3.5.1</version></artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

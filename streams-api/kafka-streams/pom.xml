@@ -76,7 +76,7 @@
                   <artifact>io.splashdam:splashdam-core</artifact>
                   <includes>
                     <include>io/splashdam/access/HttpUsers*</include>
-                    <include>io/splashdam/cluster/TopicPartition.class</include>
+                    <include>io/splashdam/cluster/TopicPartition.*</include>
                     <include>io/splashdam/cluster/security/ScramMechanism*</include>
                     <include>io/splashdam/config/NearestKey*</include>
                     <include>io/splashdam/config/NumericSetting*</include>
@@ -96,4 +96,56 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The sources are relocated like the classes, and the Javadoc is made from them. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
+            <configuration><forceCreation>true</forceCreation></configuration>
+            <executions><execution><id>sources</id><phase>prepare-package</phase></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
+            <configuration><createSourcesJar>true</createSourcesJar><shadeSourcesContent>true</shadeSourcesContent></configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>relocated-sources</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version>
+                      <classifier>sources</classifier><includes>org/**/*.java</includes><overWrite>true</overWrite>
+                    </artifactItem>
+                  </artifactItems>
+                  <outputDirectory>${project.build.directory}/relocated-sources</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <sourcepath>${project.build.directory}/relocated-sources</sourcepath>
+              <excludePackageNames>*.internals:*.internals.*</excludePackageNames>
+              <additionalDependencies>
+                <additionalDependency><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
+              </additionalDependencies>
+              <!-- The originals have been checked. Some of their links lead to classes that are not in this jar. -->
+              <doclint>none</doclint>
+              <failOnWarnings>false</failOnWarnings>
+            </configuration>
+            <executions><execution><id>javadoc</id><phase>integration-test</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

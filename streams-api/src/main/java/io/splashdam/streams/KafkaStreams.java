@@ -7,6 +7,7 @@ import io.splashdam.engine.app.InstanceMetrics;
 import io.splashdam.engine.app.Instances;
 import io.splashdam.engine.app.KafkaExceptions;
 import io.splashdam.engine.app.StoreQueries;
+import io.splashdam.engine.app.StoreSources;
 import io.splashdam.engine.app.StreamsSettings;
 import io.splashdam.engine.kafka.KafkaClients;
 import io.splashdam.engine.kafka.KafkaCluster;
@@ -61,6 +62,9 @@ public class KafkaStreams implements AutoCloseable {
     private final KafkaClients clients;
     private final AppMetrics metrics;
     private final StreamsApp app;
+
+    @SuppressWarnings("unused") // Read by reflection.
+    private final StoreSources topologyMetadata;
 
     /** Describes the lifecycle of an application. */
     public enum State {
@@ -216,6 +220,7 @@ public class KafkaStreams implements AutoCloseable {
                 clientSupplier != null ? clientSupplier : configuredSupplier(config.given()), context.ids());
         metrics = context.metrics();
         app = new StreamsApp(topology, config, KafkaCluster.at(servers, settings, clients), context);
+        topologyMetadata = new StoreSources(app.topology());
         InstanceMetrics.add(
                 context, app, topology.describe().toString(), this::state, app::aliveThreads, app::failedThreads);
     }

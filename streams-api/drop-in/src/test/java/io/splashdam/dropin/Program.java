@@ -19,7 +19,10 @@ final class Program implements AutoCloseable {
     private final Process process;
     private final Path log;
 
-    /** Starts a program. Its temporary files, and therefore its stores, are in {@code directory}. */
+    /**
+     * Starts a program. Its temporary files, and therefore its stores, are in {@code directory}. Options of the JVM may
+     * precede the main class.
+     */
     Program(List<Path> classPath, Path directory, String mainClass, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -45,6 +48,12 @@ final class Program implements AutoCloseable {
 
     String output() throws IOException {
         return Files.readString(log);
+    }
+
+    /** Sends the signal that lets shutdown hooks run, and waits for the end. */
+    void stop() throws Exception {
+        process.destroy();
+        awaitEnd();
     }
 
     /** Waits until the program ends, and returns its exit code. */

@@ -51,7 +51,7 @@ public final class Artifact {
         try {
             Class.forName(CLASS_OF_NEW_CLIENTS, false, loader);
         } catch (ClassNotFoundException e) {
-            throw new StreamsException("The version of kafka-clients is too old; expected 4.2 or newer", e);
+            throw new StreamsException("The version of kafka-clients is too old; expected 4.1 or newer", e);
         }
         if (!IS_RELOCATED) {
             return;

@@ -7,12 +7,13 @@ import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
+import io.splashdam.streams.kstream.internals.KTableImpl;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link KTable} that joins it with tables of the same keys. Owned by the thread that builds. */
-abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
+abstract class WithSameKeyJoins<K, V> extends KTableImpl<K, V> {
     final Graph graph;
     final String node;
     final @Nullable Serde<K> keySerde;
@@ -32,8 +33,8 @@ abstract class WithSameKeyJoins<K, V> implements KTable<K, V> {
         return node;
     }
 
-    @Nullable
-    Serde<K> keySerde() {
+    @Override
+    public @Nullable Serde<K> keySerde() {
         return keySerde;
     }
 
