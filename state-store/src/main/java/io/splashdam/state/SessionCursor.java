@@ -34,7 +34,7 @@ public final class SessionCursor implements AutoCloseable {
         this.store = store;
         this.fromKey = fromKey;
         this.toKey = toKey;
-        this.earliestEndMs = Math.max(Math.max(0L, earliestEndMs), storeSegments.minRetainedMs());
+        this.earliestEndMs = Math.max(0L, earliestEndMs);
         this.latestStartMs = latestStartMs;
         this.segment = this.earliestEndMs / store.spec().shape().segmentMs() - 1;
         this.lastSegment = storeSegments.last();

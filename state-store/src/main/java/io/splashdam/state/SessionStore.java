@@ -143,7 +143,7 @@ public final class SessionStore {
      * earlier. They are sorted by end and start.
      */
     public SessionCursor findSessions(byte[] key, long earliestEndMs, long latestStartMs) {
-        return new SessionCursor(store, storeSegments, key, key, earliestEndMs, latestStartMs);
+        return findSessions(key, key, earliestEndMs, latestStartMs);
     }
 
     /**
@@ -152,7 +152,17 @@ public final class SessionStore {
      */
     public SessionCursor findSessions(
             byte @Nullable [] fromKey, byte @Nullable [] toKey, long earliestEndMs, long latestStartMs) {
-        return new SessionCursor(store, storeSegments, fromKey, toKey, earliestEndMs, latestStartMs);
+        long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs());
+        return new SessionCursor(store, storeSegments, fromKey, toKey, fromMs, latestStartMs);
+    }
+
+    /**
+     * Returns the sessions of all keys that end at {@code earliestEndMs} or later, for their final results. It includes
+     * those whose age is exactly the retention time, which other methods no longer return, but which may still be open.
+     */
+    public SessionCursor findClosing(long earliestEndMs) {
+        long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs() - 1);
+        return new SessionCursor(store, storeSegments, null, null, fromMs, Long.MAX_VALUE);
     }
 
     /** Returns all sessions of a key. */

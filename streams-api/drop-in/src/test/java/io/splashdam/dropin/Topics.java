@@ -50,6 +50,34 @@ record Topics(String bootstrap) {
         }
     }
 
+    /** Returns true if no records follow the committed offsets of a group in "in" and its repartition topics. */
+    boolean areConsumed(String group) throws Exception {
+        List<TopicPartition> partitions = names().stream()
+                .filter(name -> name.equals("in") || (name.startsWith(group + "-") && !name.endsWith("-changelog")))
+                .map(name -> new TopicPartition(name, 0))
+                .toList();
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "group.id",
+                group,
+                "enable.auto.commit",
+                false,
+                "auto.offset.reset",
+                "earliest");
+        try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            // Markers of transactions may follow the committed offsets.
+            while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                if (!consumer.poll(ofMillis(50)).isEmpty()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
     void write(List<ProducerRecord<String, String>> records) throws Exception {
         try (var producer = new KafkaProducer<>(settings(), new StringSerializer(), new StringSerializer())) {
             for (ProducerRecord<String, String> record : records) {

@@ -65,12 +65,19 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         String askingSink = graph.name(named, "-subscription-registration-sink", SINK);
         String askingSource = graph.name(named, "-subscription-registration-source", SOURCE);
         String store = graph.name(named, "-subscription-store", "KTABLE-FK-JOIN-SUBSCRIPTION-STATE-STORE-");
+        String receive = graph.name(named, "-subscription-receive", PROCESSOR);
+        String answer = graph.name(named, "-subscription-join-foreign", PROCESSOR);
+        String change = graph.name(named, "-foreign-join-subscription", PROCESSOR);
+        String answered =
+                graph.name(named, "-subscription-response", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-") + "-topic";
         ForeignKeyJoin join = new ForeignKeyJoin(
                 left.keySerde(),
                 left.valueSerde(),
                 right.keySerde(),
                 right.valueSerde(),
                 store,
+                asking,
+                answered,
                 extractor,
                 (key, mine, theirs) -> joiner.apply(mine, theirs),
                 isLeft);
@@ -90,21 +97,17 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 .addStore(
                         new StoreSpec(store, ValueLayout.TIMESTAMPED, true),
                         new StoreSerdes(right.keySerde(), SubscriptionMessage.MessageSerde.INSTANCE));
-        String receive = graph.name(named, "-subscription-receive", PROCESSOR);
         graph.add(new ProcessorNode(receive, List.of(askingSource), SubscriptionReceiver.of(join), List.of(store)));
-        String answer = graph.name(named, "-subscription-join-foreign", PROCESSOR);
         TableView foreign = right.origin().view();
         graph.add(new ProcessorNode(answer, List.of(receive), SubscriptionJoin.of(join, foreign), foreign.stores()));
         graph.builder().join(answer, askingSource, right.node());
-        String change = graph.name(named, "-foreign-join-subscription", PROCESSOR);
         graph.add(new ProcessorNode(change, List.of(right.node()), ForeignTableJoin.of(join), List.of(store)));
         return result(join, named, List.of(answer, change), materialized);
     }
 
     private KTable<K, R> result(
             ForeignKeyJoin join, @Nullable Named named, List<String> answers, Materialized<K, R, ?> materialized) {
-        String answered =
-                graph.name(named, "-subscription-response", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-") + "-topic";
+        String answered = join.responseTopic();
         String sink = graph.name(named, "-subscription-response-sink", SINK);
         String source = graph.name(named, "-subscription-response-source", SOURCE);
         graph.builder().addRepartition(new Repartition(answered, 0, false));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +25,10 @@ final class KafkaAtLeastOnce implements OutputTransaction {
     private final KafkaCluster cluster;
     private final ClientSettings settings;
     private final String applicationId;
-    private final Consumer<Map<TopicPartition, Long>> commit;
+    private final Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit;
     private final SentRecords sent = new SentRecords();
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
 
     KafkaAtLeastOnce(KafkaCluster cluster, ClientSettings settings, String applicationId) {
@@ -38,7 +40,7 @@ final class KafkaAtLeastOnce implements OutputTransaction {
             KafkaCluster cluster,
             ClientSettings settings,
             String applicationId,
-            Consumer<Map<TopicPartition, Long>> commit) {
+            Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit) {
         this.commit = commit;
         this.cluster = cluster;
         this.settings = settings;
@@ -82,6 +84,11 @@ final class KafkaAtLeastOnce implements OutputTransaction {
         offsets.putAll(nextOffsets);
     }
 
+    @Override
+    public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+        metadata.putAll(ofOffsets);
+    }
+
     /** Returns 0, because the producer sends records on its own and limits its buffer by {@code buffer.memory}. */
     @Override
     public long bufferedBytes() {
@@ -106,7 +113,7 @@ final class KafkaAtLeastOnce implements OutputTransaction {
 
     private void commitOffsets() {
         try {
-            commit.accept(offsets);
+            commit.accept(KafkaOffsets.of(offsets, metadata));
         } catch (KafkaException e) {
             throw KafkaFailure.ofMember(settings, applicationId, e);
         }
@@ -116,6 +123,7 @@ final class KafkaAtLeastOnce implements OutputTransaction {
     public void abort() {
         sent.clear();
         offsets.clear();
+        metadata.clear();
     }
 
     @Override

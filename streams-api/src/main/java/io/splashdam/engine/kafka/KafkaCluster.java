@@ -303,25 +303,44 @@ public final class KafkaCluster implements LogClient {
      */
     @Override
     public Map<TopicPartition, OptionalLong> stableOffsets(String applicationId, Set<TopicPartition> partitions) {
-        ListConsumerGroupOffsetsSpec wanted = new ListConsumerGroupOffsetsSpec()
-                .topicPartitions(partitions.stream().map(KafkaOffsets::toKafka).toList());
-        Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> found = admin.call(
-                "reading the offsets of group " + applicationId,
-                client -> client.listConsumerGroupOffsets(
-                                Map.of(applicationId, wanted),
-                                new ListConsumerGroupOffsetsOptions().requireStable(true))
-                        .partitionsToOffsetAndMetadata(applicationId));
         Map<TopicPartition, OptionalLong> offsets = new HashMap<>();
-        found.forEach((partition, offset) -> offsets.put(
-                KafkaOffsets.fromKafka(partition),
-                offset == null ? OptionalLong.empty() : OptionalLong.of(offset.offset())));
+        offsetsOf(applicationId, partitions, true)
+                .forEach((partition, offset) -> offsets.put(
+                        KafkaOffsets.fromKafka(partition),
+                        offset == null ? OptionalLong.empty() : OptionalLong.of(offset.offset())));
         return offsets;
     }
 
-    void commitOffsets(String applicationId, Map<TopicPartition, Long> nextOffsets) {
+    @Override
+    public Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        if (!partitions.isEmpty()) {
+            // The caller has waited for open transactions when it read the offsets.
+            var found = offsetsOf(applicationId, partitions, false);
+            for (TopicPartition partition : partitions) {
+                OffsetAndMetadata offset = found.get(KafkaOffsets.toKafka(partition));
+                metadata.put(partition, offset == null ? "" : offset.metadata());
+            }
+        }
+        return metadata;
+    }
+
+    private Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> offsetsOf(
+            String applicationId, Set<TopicPartition> partitions, boolean isStable) {
+        ListConsumerGroupOffsetsSpec wanted = new ListConsumerGroupOffsetsSpec()
+                .topicPartitions(partitions.stream().map(KafkaOffsets::toKafka).toList());
+        return admin.call(
+                "reading the offsets of group " + applicationId,
+                client -> client.listConsumerGroupOffsets(
+                                Map.of(applicationId, wanted),
+                                new ListConsumerGroupOffsetsOptions().requireStable(isStable))
+                        .partitionsToOffsetAndMetadata(applicationId));
+    }
+
+    void commitOffsets(
+            String applicationId, Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> nextOffsets) {
         admin.call("committing the offsets of group " + applicationId, client -> {
-            AlterConsumerGroupOffsetsResult altered =
-                    client.alterConsumerGroupOffsets(applicationId, KafkaOffsets.of(nextOffsets));
+            AlterConsumerGroupOffsetsResult altered = client.alterConsumerGroupOffsets(applicationId, nextOffsets);
             return altered.all();
         });
     }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
@@ -108,10 +109,10 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
                 : new KafkaAtLeastOnce(cluster, settings, applicationId, this::commit);
     }
 
-    private void commit(Map<io.splashdam.cluster.TopicPartition, Long> offsets) {
+    private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         while (true) {
             try {
-                consumer().commitSync(KafkaOffsets.of(offsets));
+                consumer().commitSync(offsets);
                 return;
             } catch (WakeupException e) {
                 // The commit is repeated. The thread handles the request that woke it up afterwards.

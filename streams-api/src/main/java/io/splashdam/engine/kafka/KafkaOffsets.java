@@ -27,9 +27,11 @@ final class KafkaOffsets {
         return offset;
     }
 
-    static Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> of(Map<TopicPartition, Long> offsets) {
+    static Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> of(
+            Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {
         Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> all = new HashMap<>();
-        offsets.forEach((partition, offset) -> all.put(toKafka(partition), new OffsetAndMetadata(offset)));
+        offsets.forEach((partition, offset) ->
+                all.put(toKafka(partition), new OffsetAndMetadata(offset, metadata.getOrDefault(partition, ""))));
         return all;
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 class KafkaSource implements RecordSource {
     private static final Logger log = LoggerFactory.getLogger(KafkaSource.class);
+    private static final long OTHER_MEMBERS_PAUSE_NS = 2_000_000_000;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     // The consumer has no group to leave.
     private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
@@ -199,6 +202,12 @@ class KafkaSource implements RecordSource {
             log.trace("woken up");
         } catch (OffsetOutOfRangeException e) {
             seekIntoRange(e.offsetOutOfRangePartitions());
+        } catch (InconsistentGroupProtocolException e) {
+            log.warn(
+                    "The group has members of another kind, for example instances of Apache's Kafka Streams. Waiting until"
+                            + " they have stopped and their sessions have expired");
+            // The next poll joins again.
+            LockSupport.parkNanos(OTHER_MEMBERS_PAUSE_NS);
         } catch (KafkaException e) {
             throw KafkaFailure.of(settings, "reading", e);
         }

@@ -38,6 +38,7 @@ final class KafkaTransaction implements OutputTransaction {
     private final Supplier<ConsumerGroupMetadata> member;
     private final SentRecords sent = new SentRecords();
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
     private boolean hasBegun;
 
@@ -159,6 +160,11 @@ final class KafkaTransaction implements OutputTransaction {
         offsets.putAll(same);
     }
 
+    @Override
+    public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+        metadata.putAll(ofOffsets);
+    }
+
     /** Returns 0, because the producer sends records on its own and limits its buffer by {@code buffer.memory}. */
     @Override
     public long bufferedBytes() {
@@ -177,7 +183,7 @@ final class KafkaTransaction implements OutputTransaction {
                 // after a call that has waited for its sender thread, such as this one or the one below.
                 open.flush();
             } else {
-                open.sendOffsetsToTransaction(KafkaOffsets.of(offsets), member.get());
+                open.sendOffsetsToTransaction(KafkaOffsets.of(offsets, metadata), member.get());
             }
             open.commitTransaction();
         } catch (KafkaException e) {
@@ -192,6 +198,7 @@ final class KafkaTransaction implements OutputTransaction {
     private void clear() {
         sent.clear();
         offsets.clear();
+        metadata.clear();
         hasNewOffsets = false;
     }
 

@@ -6,6 +6,7 @@ import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.StreamsMetrics;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ public interface OperatorContext {
 
     /** Returns a store that is connected to the node. */
     KeyValueStore store(String name);
+
+    /** Gives all records of a store's changelog a header. Must be called while the task is built. */
+    void setChangelogHeader(String store, Header header);
 
     /**
      * Returns the global store of this name, or null if there is none. Every node may read global stores without being

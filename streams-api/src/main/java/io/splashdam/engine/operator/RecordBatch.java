@@ -92,6 +92,15 @@ public final class RecordBatch {
         return timestampsMs[row];
     }
 
+    /** Returns the largest timestamp in milliseconds, or -1 if there is no row. */
+    public long maxTimestampMs() {
+        long maxMs = -1;
+        for (int row = 0; row < count; row++) {
+            maxMs = Math.max(maxMs, timestampsMs[row]);
+        }
+        return maxMs;
+    }
+
     /** Changes the timestamp of a row. The batch must own its timestamps. */
     public void timestampMs(int row, long timestampMs) {
         timestampsMs[row] = timestampMs;

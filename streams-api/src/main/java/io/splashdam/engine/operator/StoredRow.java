@@ -1,6 +1,7 @@
 package io.splashdam.engine.operator;
 
 import io.splashdam.state.ByteSink;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ public final class StoredRow {
         int length = from.getInt();
         if (length == NULL) {
             return null;
+        }
+        if (length < 0 || length > from.remaining()) {
+            throw new BufferUnderflowException();
         }
         byte[] bytes = new byte[length];
         from.get(bytes);

@@ -2,6 +2,8 @@ package io.splashdam.engine.operator;
 
 import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
 import io.splashdam.engine.time.CombinedWatermark;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,8 @@ public final class TaskProgress {
     public static final long NONE = -1;
 
     private final @Nullable CombinedWatermark watermarks;
+    private final Map<String, Long> emittedMs = new TreeMap<>();
+    private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
     private long wallClockMs;
     private String topic = "";
@@ -85,6 +89,23 @@ public final class TaskProgress {
      */
     public long streamTimeAfter(long timeMs, long timestampMs) {
         return watermarks == null ? Math.max(timeMs, timestampMs) : timeMs;
+    }
+
+    /** Continues from the times in the metadata of a committed offset. The task's commits will have metadata too. */
+    public void resume(long partitionTimeMs, Map<String, Long> committedEmittedMs) {
+        hasCommitMetadata = true;
+        advanceStreamTime(partitionTimeMs);
+        committedEmittedMs.forEach((store, timeMs) -> emittedMs.merge(store, timeMs, Math::max));
+    }
+
+    /** Returns true if {@link #emittedMs} is committed with the offset of the current record. */
+    public boolean hasCommitMetadata() {
+        return hasCommitMetadata && baseOffset != NONE;
+    }
+
+    /** Returns the modifiable times up to which aggregations have forwarded final results, by store. */
+    public Map<String, Long> emittedMs() {
+        return emittedMs;
     }
 
     /** Returns the wall-clock time, in milliseconds since 1970, at which the task was last updated. */

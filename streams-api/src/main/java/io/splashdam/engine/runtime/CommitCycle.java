@@ -5,6 +5,8 @@ import io.splashdam.engine.task.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,12 +32,17 @@ final class CommitCycle {
 
     private final OutputTransaction transaction;
     private final UnaryOperator<String> changelogTopic;
+    private final Function<Set<TopicPartition>, Map<TopicPartition, String>> metadata;
     private List<Task> tasks = List.of();
     private Runnable drainLocalPartitions = () -> {};
     private int flushStages;
     private OutputTransaction.@Nullable PendingCommit pending;
 
-    CommitCycle(OutputTransaction transaction, UnaryOperator<String> changelogTopic) {
+    CommitCycle(
+            OutputTransaction transaction,
+            UnaryOperator<String> changelogTopic,
+            Function<Set<TopicPartition>, Map<TopicPartition, String>> metadata) {
+        this.metadata = metadata;
         this.transaction = transaction;
         this.changelogTopic = changelogTopic;
     }
@@ -87,6 +94,10 @@ final class CommitCycle {
             transaction.offsets(nextOffsets);
         } else {
             transaction.unchangedOffsets(nextOffsets);
+        }
+        Map<TopicPartition, String> ofOffsets = metadata.apply(nextOffsets.keySet());
+        if (!ofOffsets.isEmpty()) {
+            transaction.offsetMetadata(ofOffsets);
         }
         pending = transaction.beginCommit(onCompletion);
         for (Task task : tasks) {

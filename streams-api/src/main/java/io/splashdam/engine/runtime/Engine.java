@@ -92,7 +92,7 @@ public final class Engine implements AutoCloseable {
         this.startOffsets = new StartOffsets(topology, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.taskRunner = new TaskRunner(topology, taskPlan, config, logClient, transaction, stores);
-        this.commitCycle = new CommitCycle(transaction, config::changelogTopic);
+        this.commitCycle = new CommitCycle(transaction, config::changelogTopic, taskRunner::commitMetadata);
     }
 
     /** Creates all tasks of a group of sub-topologies; see {@link #start(List, IntPredicate)}. */
@@ -130,6 +130,7 @@ public final class Engine implements AutoCloseable {
         run(upstreamFirst);
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
         committed.forEach(taskRunner::onStarted);
+        taskRunner.resume();
         startOffsets.checkCommitted(taskRunner.inputs(), committed, taskRunner.tasks());
         Map<TopicPartition, Long> start = startOffsets.of(taskRunner.inputs(), committed, taskRunner.nowMs());
         if (start.keySet().stream().noneMatch(committed::containsKey)) {
@@ -149,6 +150,7 @@ public final class Engine implements AutoCloseable {
         finishCommit();
         taskRunner.build(part, restored.id().partition(), restored.stores());
         restored.committed().forEach(taskRunner::onStarted);
+        taskRunner.resume();
         positions.putAll(restored.offsets());
         unflushedChanges += restored.replayed();
         runByIds();

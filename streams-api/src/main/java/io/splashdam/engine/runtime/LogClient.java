@@ -91,6 +91,14 @@ public interface LogClient {
     Map<TopicPartition, Long> committedOffsets(String applicationId);
 
     /**
+     * Returns the metadata of a group's offsets in the given partitions, which is empty for a partition without an
+     * offset. Returns no entries if the log's transactions do not keep metadata.
+     */
+    default Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        return Map.of();
+    }
+
+    /**
      * Returns offsets like {@link #committedOffsets}, but does not wait for open transactions, which may still increase
      * the offsets.
      */

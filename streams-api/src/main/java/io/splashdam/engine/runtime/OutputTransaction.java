@@ -27,6 +27,14 @@ public interface OutputTransaction extends Outputs, AutoCloseable {
         offsets(offsets);
     }
 
+    /**
+     * Sets the metadata of offsets in this commit. Only logs that {@linkplain LogClient#committedMetadata keep metadata}
+     * get this call.
+     */
+    default void offsetMetadata(Map<TopicPartition, String> metadata) {
+        throw new IllegalStateException("Expected a log that keeps the metadata of offsets");
+    }
+
     /** Returns the size of the collected records in bytes. */
     long bufferedBytes();
 

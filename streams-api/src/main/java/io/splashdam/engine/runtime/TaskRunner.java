@@ -2,6 +2,7 @@ package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.task.CommitMetadata;
 import io.splashdam.engine.task.LocalPartition;
 import io.splashdam.engine.task.Outputs;
 import io.splashdam.engine.task.Task;
@@ -14,6 +15,8 @@ import io.splashdam.state.StateStores;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,9 @@ final class TaskRunner {
     private final Map<TopicPartition, Reader> readers = new LinkedHashMap<>();
     private final Map<TaskId, InputOrder> orders = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
+    /** The partitions whose offsets are committed with metadata. */
+    private final Set<TopicPartition> resumed = new HashSet<>();
+
     private final DeferredWork deferred = new DeferredWork();
     private List<Task> upstreamFirst = List.of();
     private WatermarkFlow watermarks;
@@ -159,6 +165,30 @@ final class TaskRunner {
         }
     }
 
+    /** Passes the metadata of committed offsets to the tasks that have not received theirs yet. */
+    void resume() {
+        Set<TopicPartition> added = new HashSet<>(readers.keySet());
+        added.removeAll(resumed);
+        logClient.committedMetadata(config.applicationId(), added).forEach((partition, metadata) -> {
+            Reader reader = Objects.requireNonNull(readers.get(partition));
+            reader.task().resume(reader.topic(), CommitMetadata.decode(metadata));
+            resumed.add(partition);
+        });
+    }
+
+    /** Returns the metadata for the offsets of these partitions. Empty if the log keeps none. */
+    Map<TopicPartition, String> commitMetadata(Set<TopicPartition> partitions) {
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            Reader reader = resumed.contains(partition) ? readers.get(partition) : null;
+            if (reader != null) {
+                metadata.put(
+                        partition, reader.task().commitMetadata(reader.topic()).encode());
+            }
+        }
+        return metadata;
+    }
+
     private String logTopic(String topic) {
         return config.exchange().topic(topology, config.applicationId(), topic);
     }
@@ -173,6 +203,7 @@ final class TaskRunner {
                 .map(Map.Entry::getKey)
                 .toList();
         read.forEach(readers::remove);
+        read.forEach(resumed::remove);
         return read;
     }
 

@@ -6,8 +6,8 @@ import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 
 /**
- * Reads and writes the changes of a table as values of a repartition topic. The format is that of Kafka Streams 3.6 and
- * later. The format of older versions can be read as well.
+ * Reads and writes the changes of a table as values of a repartition topic. Kafka Streams has two formats. Both
+ * are read. The second is written, because changes that are not the latest of their key never reach the topic.
  *
  * <pre>
  *   old │ latest │ 3        new │ latest │ 4        varint of new's bytes │ new │ old │ latest │ 5
@@ -17,10 +17,10 @@ import io.splashdam.state.ByteSink;
  * <p>Owned by one operator or task.
  */
 final class ChangeCodec {
-    private static final byte LATEST = 1;
-    private static final int ONLY_OLD = 3;
-    private static final int ONLY_NEW = 4;
-    private static final int BOTH = 5;
+    private static final int ONLY_OLD = 0;
+    private static final int ONLY_NEW = 1;
+    private static final int BOTH = 2;
+    private static final int FIRST_WITH_LATEST = 3;
 
     private final ByteSink part = new ByteSink(256);
     private final RecordBatch decoded = new RecordBatch();
@@ -47,7 +47,6 @@ final class ChangeCodec {
         if (old != null && hasOld) {
             old.serialize(row, serde, into);
         }
-        into.writeByte(LATEST);
         into.writeByte(!hasNew ? ONLY_OLD : hasOld ? BOTH : ONLY_NEW);
     }
 
@@ -73,7 +72,7 @@ final class ChangeCodec {
 
     private static void decode(byte[] bytes, int at, int length, Column old, Column now) {
         int kind = bytes[at + length - 1];
-        int end = at + length - (kind >= ONLY_OLD ? 2 : 1);
+        int end = at + length - (kind >= FIRST_WITH_LATEST ? 2 : 1);
         switch (kind % 3) {
             case 0 -> {
                 old.addBytes(bytes, at, end - at);

@@ -40,6 +40,7 @@ public final class Task implements AutoCloseable {
     private final Punctuations punctuations;
     private final TaskPosition position;
     private long forwardedWatermarkMs = TaskProgress.NONE;
+    private long lastPunctuationMs = TaskProgress.NONE;
     private final RecordBatch timed = new RecordBatch();
 
     Task(
@@ -153,6 +154,19 @@ public final class Task implements AutoCloseable {
         }
     }
 
+    /** Continues from the metadata of the committed offset of a topic. Called before the first record. */
+    public void resume(String topic, CommitMetadata committed) {
+        TaskSource source = taskSource(topic);
+        source.input().resume(committed.partitionTimeMs());
+        source.timestampAssigner().resume(topic, id.partition(), committed.partitionTimeMs());
+        taskProgress.resume(committed.partitionTimeMs(), committed.emittedMs());
+    }
+
+    /** Returns the metadata for the offset of a topic. Called after the task has been flushed. */
+    public CommitMetadata commitMetadata(String topic) {
+        return new CommitMetadata(source(topic).partitionTimeMs(), taskProgress.emittedMs());
+    }
+
     /** Returns the input for records of a topic. */
     public TaskInput source(String topic) {
         return taskSource(topic).input();
@@ -166,7 +180,9 @@ public final class Task implements AutoCloseable {
      */
     public boolean advanceWallClock(long nowMs) {
         taskProgress.wallClock(nowMs);
-        return punctuations.runByWallClock(nowMs);
+        boolean hasRun = punctuations.runByWallClock(nowMs);
+        lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
+        return hasRun;
     }
 
     /** Returns true if event time advances with watermarks in this task. */
@@ -324,7 +340,17 @@ public final class Task implements AutoCloseable {
                 }
             }
         }
+        lastPunctuationMs = TaskProgress.NONE;
         return changes;
+    }
+
+    /** Returns a time that is not before those of the records and punctuations that have changed the stores. */
+    private long changeTimeMs() {
+        long timeMs = lastPunctuationMs;
+        for (TaskSource source : sources.values()) {
+            timeMs = Math.max(timeMs, source.input().partitionTimeMs());
+        }
+        return timeMs == TaskProgress.NONE ? taskProgress.wallClockMs() : timeMs;
     }
 
     private void writeChangelog(KeyValueStore store, Outputs.TopicOutput changelog) {
@@ -338,6 +364,7 @@ public final class Task implements AutoCloseable {
         int prefixBytes = store.spec().layout().prefixBytes();
         int keyPrefixBytes = store.spec().shape().prefixBytes();
         ByteBuffer view = ByteBuffer.wrap(arena);
+        long changeTimeMs = changeTimeMs();
         for (int i = 0; i < store.dirtyCount(); i++) {
             int slot = store.dirtySlot(i);
             int valueLength = store.valueLength(slot);
@@ -350,13 +377,13 @@ public final class Task implements AutoCloseable {
                 headers = HeadersCodec.ofChange(store, slot);
                 valueAt = valueLength < 0 ? valueAt : StoredHeaders.end(arena, valueAt);
             }
-            // The retention of the changelog depends on the timestamps. An entry without a timestamp gets the time in
-            // its key, if there is one.
+            // The retention of the changelog depends on the timestamps. The time in a key may be later than its
+            // record's.
             changelog.append(
                     id.partition(),
                     hasTimestamp
                             ? view.getLong(store.valueAt(slot))
-                            : Math.max(0L, store.spec().shape().timeMs(arena, keyAt, keyLength)),
+                            : Math.max(changeTimeMs, store.spec().shape().timeMs(arena, keyAt, keyLength)),
                     arena,
                     keyAt,
                     keyLength,

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class TaskBuilder {
     private final TaskProgress taskProgress;
     private final Map<String, Object> shared = new HashMap<>();
     private final DelayedStores delayedStores = new DelayedStores();
+    private final Map<String, Header> changelogHeaders = new HashMap<>();
     private final FailurePolicy policy;
     private final Punctuations punctuations;
 
@@ -172,7 +174,10 @@ public final class TaskBuilder {
         for (StoreSpec store : part.stores()) {
             if (store.isLogged()) {
                 String topic = environment.changelogTopic().apply(store.name());
-                changelogs.put(store.name(), environment.outputs().topic(topic));
+                Outputs.TopicOutput changelog = environment.outputs().topic(topic);
+                Header header = changelogHeaders.get(store.name());
+                changelogs.put(
+                        store.name(), header == null ? changelog : new OutputWithHeader(changelog, List.of(header)));
             }
         }
         Task task = new Task(
@@ -435,6 +440,11 @@ public final class TaskBuilder {
                         + "; name it where the processor is added, or with connectProcessorAndStateStores");
             }
             return stores.store(name);
+        }
+
+        @Override
+        public void setChangelogHeader(String store, Header header) {
+            changelogHeaders.put(store, header);
         }
 
         @Override

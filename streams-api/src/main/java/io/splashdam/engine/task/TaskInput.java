@@ -23,6 +23,7 @@ public final class TaskInput {
     private final @Nullable EagerDeserializer deserializer;
     private final boolean isGuarded;
     private final RecordBatch single = new RecordBatch();
+    private long partitionTimeMs = TaskProgress.NONE;
 
     /**
      * @param deserializer deserializes all records first; null if a record is deserialized only when an operator needs
@@ -79,7 +80,17 @@ public final class TaskInput {
         }
     }
 
+    /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
+    long partitionTimeMs() {
+        return partitionTimeMs;
+    }
+
+    void resume(long committedTimeMs) {
+        partitionTimeMs = committedTimeMs;
+    }
+
     private void forward(RecordBatch batch) {
+        partitionTimeMs = Math.max(partitionTimeMs, batch.maxTimestampMs());
         if (!isOneAtATime) {
             output.forward(batch);
             return;

@@ -64,6 +64,10 @@ final class TimestampAssigner {
         partitionTimesMs.put(place, partitionTimeMs);
     }
 
+    void resume(String topic, int partition, long partitionTimeMs) {
+        partitionTimesMs.put(topic + "-" + partition, partitionTimeMs);
+    }
+
     private static boolean isReadable(RecordBatch batch, int row) {
         try {
             batch.deserialize(row, true);

@@ -7,8 +7,10 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windowed;
@@ -32,6 +34,28 @@ class WindowedStoresTest {
             entries.forEachRemaining(all::add);
         }
         return all;
+    }
+
+    @Test
+    void aSessionIsEmittedAfterARecordAtTheEndOfItsGracePeriod() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMillis(40), Duration.ofMillis(100)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream((session, count) -> session.key())
+                .to("out", Produced.with(Serdes.String(), Serdes.Long()));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            in.pipeInput("a", "", 1000);
+            in.pipeInput("b", "", 1140);
+            in.pipeInput("b", "", 1141);
+
+            assertThat(driver.createOutputTopic("out", Serdes.String(), Serdes.Long())
+                            .readKeyValuesToList())
+                    .containsExactly(KeyValue.pair("a", 1L));
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.splashdam.engine.operator.foreignkey;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.join.StreamStreamJoin;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -20,20 +21,35 @@ public record ForeignKeyJoin(
         @Nullable Serde<?> foreignKeySerde,
         @Nullable Serde<?> foreignValueSerde,
         String store,
+        String subscriptionTopic,
+        String responseTopic,
         BiFunction<@Nullable Object, Object, @Nullable Object> extractor,
         StreamStreamJoin.Joiner joiner,
         boolean isLeft) {
-    /**
-     * Gives the serdes of the left table a topic name of their own. A schema registry would refuse the types of both
-     * tables under one name. No topic of this name is created.
-     */
-    private static final String LEFT_SUFFIX = "-left";
 
     Codec<?> leftKeyCodec(OperatorContext context) {
-        return context.keyCodec(store + LEFT_SUFFIX, keySerde);
+        return codec(context, keySerde != null ? keySerde : context.defaultKeySerde(), subscriptionTopic + "-pk");
     }
 
     Codec<?> leftValueCodec(OperatorContext context) {
-        return context.valueCodec(store + LEFT_SUFFIX, valueSerde);
+        return codec(context, valueSerde != null ? valueSerde : context.defaultValueSerde(), subscriptionTopic + "-vh");
+    }
+
+    Codec<?> foreignKeyCodec(OperatorContext context) {
+        Serde<?> serde = foreignKeySerde != null ? foreignKeySerde : context.defaultKeySerde();
+        return codec(context, serde, subscriptionTopic + "-fk");
+    }
+
+    Codec<?> foreignValueCodec(OperatorContext context) {
+        return codec(
+                context, foreignValueSerde != null ? foreignValueSerde : context.defaultValueSerde(), responseTopic);
+    }
+
+    /**
+     * Gives a serde the topic name that it has in Kafka Streams. A schema registry needs a name for each type, and its
+     * schema ids are part of stored keys and hashes. The topics with a suffix do not exist.
+     */
+    private static Codec<?> codec(OperatorContext context, Serde<?> serde, String topic) {
+        return Codecs.forStore(serde, context.applicationId() + "-" + topic);
     }
 }

@@ -29,7 +29,7 @@ public final class ForeignTableJoin implements Operator {
         this.taskProgress = context.progress();
         this.subscriptions = new SubscriptionStore(context, join);
         this.keySerde = join.leftKeyCodec(context);
-        this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
+        this.foreignValueSerde = join.foreignValueCodec(context);
         clear();
     }
 

@@ -30,7 +30,7 @@ public final class ResponseJoin implements Operator {
         this.taskProgress = context.progress();
         this.table = table.open(context);
         this.valueSerde = join.leftValueCodec(context);
-        this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
+        this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
     }
 

@@ -27,7 +27,7 @@ public final class SubscriptionJoin implements Operator {
         this.output = context.output();
         this.table = table.open(context);
         this.keySerde = join.leftKeyCodec(context);
-        this.foreignValueSerde = context.valueCodec(join.store(), join.foreignValueSerde());
+        this.foreignValueSerde = join.foreignValueCodec(context);
     }
 
     /** Returns a factory for the operator. {@code table} is the right table. */

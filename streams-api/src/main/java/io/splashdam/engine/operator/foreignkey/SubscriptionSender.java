@@ -38,7 +38,7 @@ public final class SubscriptionSender implements Operator {
         this.partition = context.partition();
         this.keySerde = join.leftKeyCodec(context);
         this.valueSerde = join.leftValueCodec(context);
-        this.foreignKeySerde = (Codec<Object>) context.keyCodec(join.store(), join.foreignKeySerde());
+        this.foreignKeySerde = (Codec<Object>) join.foreignKeyCodec(context);
         this.extractor = join.extractor();
         this.isLeft = join.isLeft();
     }

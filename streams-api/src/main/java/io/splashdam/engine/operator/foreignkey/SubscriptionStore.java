@@ -28,7 +28,7 @@ final class SubscriptionStore {
 
     SubscriptionStore(OperatorContext context, ForeignKeyJoin join) {
         this.store = context.store(join.store());
-        this.foreignKeySerde = context.keyCodec(join.store(), join.foreignKeySerde());
+        this.foreignKeySerde = join.foreignKeyCodec(context);
     }
 
     private byte[] key(Column foreignKeys, int row, byte[] primaryKey) {

@@ -6,8 +6,8 @@ import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.operator.StoredRow;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.table.BufferedChange;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +26,18 @@ import org.jspecify.annotations.Nullable;
  * once.
  *
  * <pre>
- *   held record    time:8 key number:4   ─► headers value
- *   progress       -1:8                  ─► stream time:8 number:4
+ *   0:1 time:8 key number:4   ─► {@link BufferedChange}, as in Kafka Streams
  * </pre>
  *
  * <p>Owned by the task's thread. The delayed records are kept in the store, not on the heap.
  */
 public final class GraceBuffer implements Operator {
     private static final int NUMBER_BYTES = Integer.BYTES;
-    private static final byte[] MARK = {-1, -1, -1, -1, -1, -1, -1, -1};
+    private static final int KEY_AT = 1 + Long.BYTES;
 
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
+    private final TaskProgress taskProgress;
     private final Operator join;
     private final KeyValueStore store;
     private final Codec<?> keySerde;
@@ -57,6 +56,7 @@ public final class GraceBuffer implements Operator {
     private GraceBuffer(OperatorContext context, GraceConfig held, Operator join) {
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
+        this.taskProgress = context.progress();
         this.join = join;
         this.store = context.store(held.store());
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
@@ -107,7 +107,6 @@ public final class GraceBuffer implements Operator {
             }
         }
         forward();
-        writeMark();
     }
 
     @Override
@@ -119,7 +118,6 @@ public final class GraceBuffer implements Operator {
             release();
             hasForwarded = out.count() > 0;
             forward();
-            writeMark();
         }
         return hasForwarded;
     }
@@ -164,12 +162,16 @@ public final class GraceBuffer implements Operator {
         firstHeldMs = Math.min(firstHeldMs, timeMs);
         number = (number + 1) & Integer.MAX_VALUE;
         key.clear();
+        key.writeByte(0);
         key.writeLong(timeMs);
         in.keys().serialize(row, keySerde, key);
         key.writeInt(number);
         value.clear();
-        StoredRow.writeHeaders(in.headers(row), value);
         in.values().serialize(row, valueSerde, value);
+        byte[] content = Arrays.copyOf(value.array(), value.size());
+        BufferedChange.Source source = BufferedChange.Source.of(taskProgress, in.origin(row));
+        value.clear();
+        new BufferedChange(0, timeMs, source, in.headers(row), null, null, content).write(value);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
     }
 
@@ -191,38 +193,29 @@ public final class GraceBuffer implements Operator {
     }
 
     private void release(byte[] held, byte[] content) {
-        ByteBuffer in = ByteBuffer.wrap(content);
-        List<Header> headers = StoredRow.readHeaders(in);
-        out.keys().addBytes(held, Long.BYTES, held.length - Long.BYTES - NUMBER_BYTES);
-        out.values().addBytes(content, in.position(), in.remaining());
-        out.endRow(ByteBuffer.wrap(held).getLong(), OperatorFailure.NO_ORIGIN);
-        out.setLastHeaders(headers);
+        BufferedChange record = BufferedChange.read(content, store.name());
+        out.keys().addBytes(held, KEY_AT, held.length - KEY_AT - NUMBER_BYTES);
+        out.values().addBytesOrNull(record.value());
+        out.endRow(record.timestampMs(), OperatorFailure.NO_ORIGIN);
+        out.setLastHeaders(record.headers());
     }
 
     private static byte[] time(long timeMs) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(timeMs).array();
+        return ByteBuffer.allocate(KEY_AT).putLong(1, timeMs).array();
     }
 
-    /** Restores the stream time of an earlier run from the store. */
+    /** Finds the stream time of an earlier run. It is the time of the latest record, which is still being delayed. */
     private void restore() {
         if (isRestored) {
             return;
         }
         isRestored = true;
-        byte[] mark = store.get(MARK);
-        if (mark != null) {
-            streamTimeMs = ByteBuffer.wrap(mark).getLong();
-            number = ByteBuffer.wrap(mark).getInt(Long.BYTES);
-        }
-    }
-
-    private void writeMark() {
-        byte[] mark = ByteBuffer.allocate(Long.BYTES + NUMBER_BYTES)
-                .putLong(streamTimeMs)
-                .putInt(number)
-                .array();
-        if (!Arrays.equals(mark, store.get(MARK))) {
-            store.put(MARK, mark);
+        try (StateCursor cursor = store.all()) {
+            while (cursor.next()) {
+                streamTimeMs = BufferedChange.read(cursor.value(), store.name()).timestampMs();
+                byte[] held = cursor.key();
+                number = Math.max(number, ByteBuffer.wrap(held).getInt(held.length - NUMBER_BYTES));
+            }
         }
     }
 

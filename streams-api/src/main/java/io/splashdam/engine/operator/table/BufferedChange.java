@@ -1,17 +1,21 @@
 package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.StoredRow;
+import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.StateException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the latest change of a key in the buffer of {@link Suppress}. Its bytes are those of Kafka Streams' version 3.
+ * Holds the latest change of a key in the buffer of {@link Suppress}, or a record that a join delays. Its bytes are
+ * those of Kafka Streams' version 3.
  *
  * <pre>
  *   time:8  offset:8  topic  partition:4  headers  prior value  old value  new value  buffer time:8
@@ -25,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 // The arrays are never compared by the record's methods.
 @SuppressWarnings("ArrayRecordComponent")
-record BufferedChange(
+public record BufferedChange(
         long bufferTimeMs,
         long timestampMs,
         Source source,
@@ -33,13 +37,21 @@ record BufferedChange(
         byte @Nullable [] prior,
         byte @Nullable [] old,
         byte @Nullable [] value) {
+    /** Kafka Streams finds the version of the format in this header of a changelog record. */
+    static final Header VERSION = new RecordHeader("v", new byte[] {3});
+
     private static final int SAME_AS_PRIOR = -2;
 
     /** The two times, the offset and the partition. */
     private static final int FIXED_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
     /** The position of the record that has caused a change. */
-    record Source(String topic, int partition, long offset) {}
+    public record Source(String topic, int partition, long offset) {
+        /** Returns the position of a row that is being processed. */
+        public static Source of(TaskProgress progress, int origin) {
+            return new Source(progress.topic(), progress.partition(), progress.offset(origin));
+        }
+    }
 
     /** Returns the size without the key, as Kafka Streams estimates it. */
     long bytes() {
@@ -54,7 +66,7 @@ record BufferedChange(
         return bytes == null ? 0 : bytes.length;
     }
 
-    void write(ByteSink into) {
+    public void write(ByteSink into) {
         into.writeLong(timestampMs);
         into.writeLong(source.offset());
         StoredRow.writeSized(source.topic().getBytes(StandardCharsets.UTF_8), into);
@@ -70,11 +82,31 @@ record BufferedChange(
         into.writeLong(bufferTimeMs);
     }
 
-    static BufferedChange read(ByteBuffer from) {
+    /**
+     * Parses a value of a store.
+     *
+     * @throws StateException if it has another format
+     */
+    public static BufferedChange read(byte[] bytes, String store) {
+        ByteBuffer from = ByteBuffer.wrap(bytes);
+        try {
+            BufferedChange change = read(from);
+            if (!from.hasRemaining()) {
+                return change;
+            }
+        } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+            // Reported below.
+        }
+        throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
+                + " or of Kafka Streams before 2.6. Let that version forward them, or reset the application");
+    }
+
+    private static BufferedChange read(ByteBuffer from) {
         long timestampMs = from.getLong();
         long offset = from.getLong();
-        String topic = new String(Objects.requireNonNull(StoredRow.readSized(from)), StandardCharsets.UTF_8);
-        Source source = new Source(topic, from.getInt(), offset);
+        byte[] topic = StoredRow.readSized(from);
+        Source source =
+                new Source(topic == null ? "" : new String(topic, StandardCharsets.UTF_8), from.getInt(), offset);
         List<Header> headers = StoredRow.readHeaders(from);
         byte[] prior = StoredRow.readSized(from);
         byte[] old = prior;

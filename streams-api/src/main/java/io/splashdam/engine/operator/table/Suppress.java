@@ -121,8 +121,7 @@ public final class Suppress implements Operator {
                 new BufferedChange(
                         held == null ? timeMs(in, row) : held.bufferTimeMs(),
                         in.timestampMs(row),
-                        new BufferedChange.Source(
-                                taskProgress.topic(), taskProgress.partition(), taskProgress.offset(in.origin(row))),
+                        BufferedChange.Source.of(taskProgress, in.origin(row)),
                         in.headers(row),
                         held == null ? old : held.prior(),
                         old,

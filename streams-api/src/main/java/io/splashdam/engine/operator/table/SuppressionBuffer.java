@@ -42,6 +42,7 @@ final class SuppressionBuffer {
 
     private SuppressionBuffer(OperatorContext context, AggregateStore spec) {
         this.store = context.store(spec.name());
+        context.setChangelogHeader(spec.name(), BufferedChange.VERSION);
         this.keySerde = context.keyCodec(spec.name(), spec.keySerde());
         this.valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
     }
@@ -59,7 +60,7 @@ final class SuppressionBuffer {
         isRestored = true;
         try (StateCursor cursor = store.all()) {
             while (cursor.next()) {
-                index(cursor.key(), BufferedChange.read(ByteBuffer.wrap(cursor.value())));
+                index(cursor.key(), BufferedChange.read(cursor.value(), store.name()));
             }
         }
     }

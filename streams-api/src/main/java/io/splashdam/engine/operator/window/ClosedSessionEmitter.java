@@ -2,7 +2,6 @@ package io.splashdam.engine.operator.window;
 
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.state.SessionCursor;
 import io.splashdam.state.SessionStore;
 import java.util.ArrayList;
@@ -12,8 +11,7 @@ import java.util.List;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Forwards the final result of each session that has closed, ordered by end and key. The store keeps the time up to
- * which this has been done, so that no result is forwarded again after a restart.
+ * Forwards the final result of each session that has closed, ordered by end and key.
  *
  * <p>Owned by the task's thread.
  */
@@ -24,14 +22,14 @@ final class ClosedSessionEmitter {
 
     private final SessionStore store;
     private final WindowedTable table;
-    private long emittedUpToMs = TaskProgress.NONE;
-    private boolean isRestored;
+    private final EmittedTime emitted;
 
     private record ClosedSession(byte[] key, long startMs, long endMs, byte[] stored, byte[] value) {}
 
     ClosedSessionEmitter(SessionStore store, WindowedTable table) {
         this.store = store;
         this.table = table;
+        this.emitted = table.emittedTime(store::storedTimeMs, store::storedTimeMs);
     }
 
     /**
@@ -53,16 +51,13 @@ final class ClosedSessionEmitter {
     }
 
     private boolean emit(long closedBeforeMs, int origin, List<Header> headers) {
-        if (!isRestored) {
-            isRestored = true;
-            emittedUpToMs = store.storedTimeMs();
-        }
+        long emittedUpToMs = emitted.get();
         long fromMs = Math.max(0, emittedUpToMs);
         if (closedBeforeMs <= emittedUpToMs || closedBeforeMs - 1 < fromMs) {
             return false;
         }
         List<ClosedSession> closed = new ArrayList<>();
-        try (SessionCursor cursor = store.findSessions(null, null, fromMs, Long.MAX_VALUE)) {
+        try (SessionCursor cursor = store.findClosing(fromMs)) {
             while (cursor.next()) {
                 if (cursor.endMs() < closedBeforeMs) {
                     closed.add(new ClosedSession(
@@ -74,8 +69,7 @@ final class ClosedSessionEmitter {
         for (ClosedSession session : closed) {
             table.emitFinal(session.stored(), session.value(), session.endMs(), origin, headers);
         }
-        emittedUpToMs = closedBeforeMs;
-        store.storedTimeMs(closedBeforeMs);
+        emitted.set(closedBeforeMs, origin);
         return !closed.isEmpty();
     }
 }

@@ -13,8 +13,7 @@ import java.util.List;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Forwards the final result of each sliding window that has closed, ordered by start and key. The store keeps the time
- * up to which this has been done, so that no result is forwarded again after a restart.
+ * Forwards the final result of each sliding window that has closed, ordered by start and key.
  *
  * <p>Owned by the task's thread.
  */
@@ -25,14 +24,14 @@ final class ClosedSlidingWindowEmitter {
     private final WindowStore store;
     private final WindowedTable table;
     private final long differenceMs;
-    private long emittedUpToMs = TaskProgress.NONE;
-    private boolean isRestored;
+    private final EmittedTime emitted;
 
     private record ClosedWindow(byte[] key, long startMs, byte[] stored, byte[] value) {}
 
     ClosedSlidingWindowEmitter(WindowStore store, WindowedTable table, long differenceMs) {
         this.store = store;
         this.table = table;
+        this.emitted = table.emittedTime(store::storedTimeMs, store::storedTimeMs);
         this.differenceMs = differenceMs;
     }
 
@@ -55,10 +54,7 @@ final class ClosedSlidingWindowEmitter {
     }
 
     private boolean emit(long closedBeforeMs, int origin, List<Header> headers) {
-        if (!isRestored) {
-            isRestored = true;
-            emittedUpToMs = store.storedTimeMs();
-        }
+        long emittedUpToMs = emitted.get();
         long lastMs = closedBeforeMs - differenceMs - 1;
         if (closedBeforeMs <= emittedUpToMs || lastMs < 0) {
             return false;
@@ -74,8 +70,7 @@ final class ClosedSlidingWindowEmitter {
         for (ClosedWindow window : closed) {
             table.emitFinal(window.stored(), window.value(), TableState.readLong(window.value(), 0), origin, headers);
         }
-        emittedUpToMs = closedBeforeMs;
-        store.storedTimeMs(closedBeforeMs);
+        emitted.set(closedBeforeMs, origin);
         return !closed.isEmpty();
     }
 }

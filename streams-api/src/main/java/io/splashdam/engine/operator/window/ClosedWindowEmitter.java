@@ -11,8 +11,7 @@ import java.util.List;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Forwards the final result of each time window that has closed, ordered by start and key. The store keeps the time up
- * to which this has been done, so that no result is forwarded again after a restart.
+ * Forwards the final result of each time window that has closed, ordered by start and key.
  *
  * <p>Owned by the task's thread.
  */
@@ -20,12 +19,12 @@ final class ClosedWindowEmitter {
     private final WindowStore store;
     private final WindowedTable table;
     private final TimeWindows windows;
-    private long emittedUpToMs = TaskProgress.NONE;
-    private boolean isRestored;
+    private final EmittedTime emitted;
 
     ClosedWindowEmitter(WindowStore store, WindowedTable table, TimeWindows windows) {
         this.store = store;
         this.table = table;
+        this.emitted = table.emittedTime(store::storedTimeMs, store::storedTimeMs);
         this.windows = windows;
     }
 
@@ -48,10 +47,7 @@ final class ClosedWindowEmitter {
     }
 
     private boolean emit(long closedUpToMs, int origin, List<Header> headers) {
-        if (!isRestored) {
-            isRestored = true;
-            emittedUpToMs = store.storedTimeMs();
-        }
+        long emittedUpToMs = emitted.get();
         long lastMs = closedUpToMs - windows.size();
         if (closedUpToMs <= emittedUpToMs || lastMs < 0) {
             return false;
@@ -69,8 +65,7 @@ final class ClosedWindowEmitter {
                 table.emitFinal(cursor.storedKey(), value, TableState.readLong(value, 0), origin, headers);
             }
         }
-        emittedUpToMs = closedUpToMs;
-        store.storedTimeMs(closedUpToMs);
+        emitted.set(closedUpToMs, origin);
         return hasForwarded;
     }
 

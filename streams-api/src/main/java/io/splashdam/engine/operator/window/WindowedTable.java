@@ -5,6 +5,7 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.engine.serde.Codec;
@@ -15,6 +16,8 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ final class WindowedTable {
     private final Codec<?> windowedSerde;
     private final Codec<?> valueSerde;
     private final Output output;
+    private final TaskProgress progress;
     private final boolean isCaching;
     private final boolean isOnClose;
     private final boolean isOldValueSent;
@@ -66,6 +70,7 @@ final class WindowedTable {
         this.windowedSerde = windowedSerde;
         this.valueSerde = valueSerde;
         this.output = context.output();
+        this.progress = context.progress();
         this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
         this.isCaching = isOnClose || (context.isCaching() && spec.isCached());
         context.declareTable(spec.name(), isCaching && !isOnClose);
@@ -313,5 +318,9 @@ final class WindowedTable {
         } else {
             out.values().addSlice(valueAt, valueLength);
         }
+    }
+
+    EmittedTime emittedTime(LongSupplier readStored, LongConsumer writeStored) {
+        return new EmittedTime(progress, store.name(), readStored, writeStored);
     }
 }
