@@ -89,7 +89,7 @@ public record AppConfig(
         atLeast("commit.max.bytes", 1, maxCommitBytes);
         atLeast("state.memory", 1 << 20, stateMemoryBytes);
         atLeast("state.flush.interval.ms", 1, stateFlushIntervalMs);
-        atLeast("repartition.purge.interval.ms", 1, purgeIntervalMs);
+        atLeast("repartition.purge.interval.ms", 0, purgeIntervalMs);
         atLeast("num.standby.replicas", 0, standbyReplicas);
         atLeast("num.stream.threads", 1, threads);
         given = Map.copyOf(given);

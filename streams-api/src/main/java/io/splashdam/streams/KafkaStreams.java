@@ -162,37 +162,37 @@ public class KafkaStreams implements AutoCloseable {
      * @throws ConfigException if a setting is missing or invalid
      */
     public KafkaStreams(Topology topology, Properties properties) {
-        this(topology, parse(properties), null, Time.SYSTEM);
+        this(topology, parse(topology, properties), null, Time.SYSTEM);
     }
 
     /** Creates an application whose clients come from a supplier. */
     public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier) {
-        this(topology, parse(properties), clientSupplier, Time.SYSTEM);
+        this(topology, parse(topology, properties), clientSupplier, Time.SYSTEM);
     }
 
     /** Creates an application from parsed settings. */
     public KafkaStreams(Topology topology, StreamsConfig config) {
-        this(topology, parse(config.originals()), null, Time.SYSTEM);
+        this(topology, parse(topology, config.originals()), null, Time.SYSTEM);
     }
 
     /** Creates an application from parsed settings. Its clients come from a supplier. */
     public KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clientSupplier) {
-        this(topology, parse(config.originals()), clientSupplier, Time.SYSTEM);
+        this(topology, parse(topology, config.originals()), clientSupplier, Time.SYSTEM);
     }
 
     /** Creates an application whose punctuations and commits follow the given clock. */
     public KafkaStreams(Topology topology, Properties properties, Time time) {
-        this(topology, parse(properties), null, time);
+        this(topology, parse(topology, properties), null, time);
     }
 
     /** Creates an application with a supplier of clients, and a clock for punctuations and commits. */
     public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier, Time time) {
-        this(topology, parse(properties), clientSupplier, time);
+        this(topology, parse(topology, properties), clientSupplier, time);
     }
 
     /** Creates an application from parsed settings, with a clock for punctuations and commits. */
     public KafkaStreams(Topology topology, StreamsConfig config, Time time) {
-        this(topology, parse(config.originals()), null, time);
+        this(topology, parse(topology, config.originals()), null, time);
     }
 
     /** Creates an application from Splashdam's form of the settings. Kafka Streams does not have this constructor. */
@@ -225,9 +225,10 @@ public class KafkaStreams implements AutoCloseable {
                 context, app, topology.describe().toString(), this::state, app::aliveThreads, app::failedThreads);
     }
 
-    private static AppConfig parse(Map<?, ?> settings) {
+    private static AppConfig parse(Topology topology, Map<?, ?> settings) {
+        StreamsSettings parser = StreamsSettings.of(settings, topology.settingOverrides());
         try {
-            return StreamsSettings.of(settings).config();
+            return parser.config();
         } catch (IllegalArgumentException e) {
             ConfigException invalid = new ConfigException(e.getMessage());
             invalid.initCause(e);

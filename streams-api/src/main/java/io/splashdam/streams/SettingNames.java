@@ -124,4 +124,22 @@ interface SettingNames {
     String WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG = "windowstore.changelog.additional.retention.ms";
     String PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED_CONFIG = "processing.exception.handler.global.enabled";
     String TOPOLOGY_DESCRIPTION_PUSH_ENABLED_CONFIG = "topology.description.push.enabled";
+
+    String BUFFERED_RECORDS_PER_PARTITION_DOC =
+            "Has no effect. The records that a task holds to order them are limited to 4 MiB.";
+    String CACHE_MAX_BYTES_BUFFERING_DOC = "The old name of statestore.cache.max.bytes.";
+    String DEFAULT_CLIENT_SUPPLIER_DOC = "The KafkaClientSupplier that creates Kafka's clients.";
+    String DEFAULT_DESERIALIZATION_EXCEPTION_HANDLER_CLASS_DOC = "The old name of deserialization.exception.handler.";
+    String DEFAULT_DSL_STORE_DOC = "The type of the stores of the DSL: rocksDB or in_memory.";
+    String DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_DOC = "The TimestampExtractor of sources that have none.";
+    String ENABLE_METRICS_PUSH_DOC = "Whether clients send their metrics to brokers that ask for them.";
+    String MAX_TASK_IDLE_MS_DOC = "How long a task waits for an empty partition, in milliseconds.";
+    String PROCESSING_EXCEPTION_HANDLER_CLASS_DOC =
+            "The ProcessingExceptionHandler that handles exceptions of operators.";
+    String RACK_AWARE_ASSIGNMENT_NON_OVERLAP_COST_DOC = "The cost of moving a task to another instance.";
+    String RACK_AWARE_ASSIGNMENT_STRATEGY_DOC = "How racks affect the assignment of tasks.";
+    String RACK_AWARE_ASSIGNMENT_TRAFFIC_COST_DOC = "The cost of reading a partition from another rack.";
+    String STATESTORE_CACHE_MAX_BYTES_DOC =
+            "The heap for the caches of all stores, in bytes. With 0, tables emit every update.";
+    String TASK_TIMEOUT_MS_DOC = "How long tasks retry after the cluster has not responded, in milliseconds.";
 }

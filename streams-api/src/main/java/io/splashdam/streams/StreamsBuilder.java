@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.dsl.DslGlobalTable;
 import io.splashdam.engine.dsl.DslStream;
+import io.splashdam.engine.dsl.GeneratedNames;
 import io.splashdam.engine.dsl.Graph;
 import io.splashdam.engine.dsl.MaterializedStores;
 import io.splashdam.engine.dsl.StoredTable;
@@ -17,7 +18,6 @@ import io.splashdam.engine.topology.ConnectorRef;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.StoreSerdes;
-import io.splashdam.engine.topology.TopologyBuilder;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
@@ -53,13 +53,31 @@ import org.apache.kafka.common.serialization.Serde;
  * <p>Not thread-safe. {@link #build} throws a {@link TopologyException} if names, topics or stores conflict.
  */
 public class StreamsBuilder {
-    private final Graph graph = new Graph(TopologyBuilder.deferring());
+    /** The topology that is being built. */
+    protected final Topology topology;
+
+    private final Graph graph;
 
     /** Creates a builder. */
-    public StreamsBuilder() {}
+    public StreamsBuilder() {
+        topology = new Topology();
+        graph = topology.dslGraph();
+        graph.builder().defer();
+    }
 
-    /** Creates a builder. The settings that determine how the topology runs are those of the application. */
-    public StreamsBuilder(TopologyConfig config) {}
+    /** Creates a builder with settings. */
+    // As in Kafka Streams, a subclass may provide the topology.
+    @SuppressWarnings("this-escape")
+    public StreamsBuilder(TopologyConfig config) {
+        topology = newTopology(config);
+        graph = topology.dslGraph();
+        graph.builder().defer();
+    }
+
+    /** Creates the empty topology. Called by the constructor. */
+    protected Topology newTopology(TopologyConfig config) {
+        return new Topology(config);
+    }
 
     /** Reads a topic as a stream. It uses the application's default serdes. */
     public <K, V> KStream<K, V> stream(String topic) {
@@ -277,10 +295,14 @@ public class StreamsBuilder {
     /**
      * Returns the topology, to which further nodes can be added.
      *
-     * @throws TopologyException if the topology is invalid
+     * @throws TopologyException if the topology is invalid, or lacks names that {@code ensure.explicit.internal.resource.naming}
+     *     requires
      */
     public Topology build() {
         graph.builder().throwDeferred();
-        return new Topology(graph);
+        if (topology.requiresExplicitNames()) {
+            GeneratedNames.expectNone(graph.builder().graph());
+        }
+        return topology;
     }
 }

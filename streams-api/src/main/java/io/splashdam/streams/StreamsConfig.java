@@ -1,12 +1,16 @@
 package io.splashdam.streams;
 
 import io.splashdam.engine.app.Artifact;
+import io.splashdam.engine.kafka.ClientConfigs;
 import io.splashdam.engine.stores.QuerySettings;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler;
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.TimestampExtractor;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -24,8 +28,9 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
     /**
      * Parses settings.
      *
-     * @throws ConfigException if {@code application.id} or {@code bootstrap.servers} is missing, or a value has the
-     *     wrong type
+     * @throws ConfigException if {@code application.id} or {@code bootstrap.servers} is missing, or a value is
+     *     invalid
+     * @throws IllegalArgumentException if transactions would time out before they are committed
      */
     public StreamsConfig(Map<?, ?> settings) {
         this(settings, false);
@@ -34,13 +39,35 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
     /** Parses settings, and logs them if {@code doLog} is true. */
     protected StreamsConfig(Map<?, ?> settings, boolean doLog) {
         super(TYPES, settings, doLog);
+        SettingRules.check(this);
     }
 
     @Override
     protected Map<String, Object> postProcessParsedConfig(Map<String, Object> parsedValues) {
-        boolean hasShortDefault = EXACTLY_ONCE_V2.equals(parsedValues.get(PROCESSING_GUARANTEE_CONFIG))
-                && !originals().containsKey(COMMIT_INTERVAL_MS_CONFIG);
-        return hasShortDefault ? Map.of(COMMIT_INTERVAL_MS_CONFIG, Artifact.EXACTLY_ONCE_COMMIT_INTERVAL_MS) : Map.of();
+        Map<String, Object> changed = new HashMap<>();
+        if (EXACTLY_ONCE_V2.equals(parsedValues.get(PROCESSING_GUARANTEE_CONFIG))
+                && !originals().containsKey(COMMIT_INTERVAL_MS_CONFIG)) {
+            changed.put(COMMIT_INTERVAL_MS_CONFIG, Artifact.EXACTLY_ONCE_COMMIT_INTERVAL_MS);
+        }
+        if (originals().containsKey(RECONNECT_BACKOFF_MS_CONFIG)
+                && !originals().containsKey(RECONNECT_BACKOFF_MAX_MS_CONFIG)) {
+            changed.put(RECONNECT_BACKOFF_MAX_MS_CONFIG, parsedValues.get(RECONNECT_BACKOFF_MS_CONFIG));
+        }
+        return changed;
+    }
+
+    /** Prints the definitions of all settings as HTML. */
+    public static void main(String[] arguments) {
+        System.out.println(TYPES.toHtml(4, name -> "streamsconfigs_" + name));
+    }
+
+    /**
+     * Returns the optimizations that a value of {@code topology.optimization} selects.
+     *
+     * @throws ConfigException if the value is invalid
+     */
+    public static Set<String> verifyTopologyOptimizationConfigs(String config) {
+        return SettingRules.optimizations(config);
     }
 
     /** Returns a copy of the definitions of all settings. */
@@ -110,9 +137,14 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
         if (getClass(key) == null) {
             throw new ConfigException("There is no default serde; set " + key);
         }
-        Serde<?> serde = getConfiguredInstance(key, Serde.class);
-        serde.configure(originals(), isKey);
-        return serde;
+        try {
+            Serde<?> serde = getConfiguredInstance(key, Serde.class);
+            serde.configure(originals(), isKey);
+            return serde;
+        } catch (RuntimeException e) {
+            throw new StreamsException(
+                    "Failed to configure " + (isKey ? "key" : "value") + " serde " + getClass(key), e);
+        }
     }
 
     /** Returns the isolation level of interactive queries that do not choose one. */
@@ -169,7 +201,93 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
         return getConfiguredInstance(DEFAULT_CLIENT_SUPPLIER_CONFIG, KafkaClientSupplier.class);
     }
 
+    /**
+     * Returns the settings that Kafka Streams gives a consumer of the source topics, except its assignor. Like the
+     * following methods, it is for clients that the application creates itself. The engine's clients have other
+     * defaults.
+     */
+    public Map<String, Object> getMainConsumerConfigs(String groupId, String clientId, int threadIndex) {
+        return new ClientConfigs(this).mainConsumer(groupId, clientId, threadIndex);
+    }
+
+    /** Returns the settings for a consumer that restores stores. */
+    public Map<String, Object> getRestoreConsumerConfigs(String clientId) {
+        return new ClientConfigs(this).consumerWithoutGroup(RESTORE_CONSUMER_PREFIX, clientId);
+    }
+
+    /** Returns the settings for a consumer that fills global stores. */
+    public Map<String, Object> getGlobalConsumerConfigs(String clientId) {
+        return new ClientConfigs(this).consumerWithoutGroup(GLOBAL_CONSUMER_PREFIX, clientId + "-global-consumer");
+    }
+
+    /** Returns the settings for a producer. */
+    public Map<String, Object> getProducerConfigs(String clientId) {
+        return new ClientConfigs(this).producer(clientId);
+    }
+
+    /** Returns the settings for an admin client. */
+    public Map<String, Object> getAdminConfigs(String clientId) {
+        return new ClientConfigs(this).admin(clientId);
+    }
+
+    /** Returns the tags of this instance by their names, without {@code client.tag.}. */
+    public Map<String, String> getClientTags() {
+        Map<String, String> tags = new HashMap<>();
+        originalsWithPrefix(CLIENT_TAG_PREFIX).forEach((key, value) -> tags.put(key, String.valueOf(value)));
+        return tags;
+    }
+
+    /** Returns true if {@code group.protocol} is {@code streams} (KIP-1071). */
+    protected boolean isStreamsProtocolEnabled() {
+        return getString(GROUP_PROTOCOL_CONFIG).equalsIgnoreCase(GroupProtocol.STREAMS.name());
+    }
+
     private String currentOrOld(String key) {
         return originals().containsKey(key) ? key : "default." + key;
+    }
+
+    /**
+     * Declares internal settings of Kafka Streams, which the tests of applications set. They have no effect here: closed
+     * windows are always emitted at once, as with an interval of 0.
+     */
+    public static class InternalConfig {
+        public static final String INTERNAL_TASK_ASSIGNOR_CLASS = "internal.task.assignor.class";
+        public static final String REFERENCE_CONTAINER_PARTITION_ASSIGNOR = "__reference.container.instance__";
+        public static final String ASSIGNMENT_LISTENER = "__assignment.listener__";
+        public static final String INTERNAL_CONSUMER_WRAPPER = "__internal.consumer.wrapper__";
+        public static final String EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX =
+                "__emit.interval.ms.kstreams.outer.join.spurious.results.fix__";
+        public static final String EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION =
+                "__emit.interval.ms.kstreams.windowed.aggregation__";
+        public static final String IQ_CONSISTENCY_OFFSET_VECTOR_ENABLED = "__iq.consistency.offset.vector.enabled__";
+        public static final String TOPIC_PREFIX_ALTERNATIVE = "__internal.override.topic.prefix__";
+        public static final String PROCESSING_THREADS_ENABLED = "__processing.threads.enabled__";
+
+        /** Returns the value of {@link #PROCESSING_THREADS_ENABLED}. */
+        public static boolean processingThreadsEnabled(Map<String, Object> configs) {
+            return getBoolean(configs, PROCESSING_THREADS_ENABLED, false);
+        }
+
+        /** Returns a setting that is a boolean or its text, or else the default. */
+        public static boolean getBoolean(Map<String, Object> configs, String key, boolean defaultValue) {
+            Object value = configs.get(key);
+            return value instanceof Boolean || value instanceof String
+                    ? Boolean.parseBoolean(value.toString())
+                    : defaultValue;
+        }
+
+        /** Returns a setting that is a number or its text, or else the default. */
+        public static long getLong(Map<String, Object> configs, String key, long defaultValue) {
+            Object value = configs.get(key);
+            if (value instanceof Number number) {
+                return number.longValue();
+            }
+            return value instanceof String text ? Long.parseLong(text) : defaultValue;
+        }
+
+        /** Returns a setting that is a text, or else the default. */
+        public static String getString(Map<String, Object> configs, String key, String defaultValue) {
+            return configs.get(key) instanceof String text ? text : defaultValue;
+        }
     }
 }

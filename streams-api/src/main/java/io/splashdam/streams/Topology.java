@@ -10,7 +10,6 @@ import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SinkTopicExtractor;
 import io.splashdam.engine.topology.SourceNode;
-import io.splashdam.engine.topology.TopologyBuilder;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -44,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
     private final Graph graph;
+    private final @Nullable TopologyConfig config;
 
     /**
      * Specifies where a source starts if there is no committed offset.
@@ -58,17 +58,31 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
 
     /** Creates an empty topology. */
     public Topology() {
-        this(new Graph(new TopologyBuilder()));
+        this(new Graph(null), null);
     }
 
-    /** Creates an empty topology. The settings that determine how it runs are those of the application. */
+    /** Creates an empty topology with settings. */
     public Topology(TopologyConfig config) {
-        this();
+        this(new Graph(config.processorWrapper()), config);
     }
 
-    Topology(Graph graph) {
+    private Topology(Graph graph, @Nullable TopologyConfig config) {
         super(graph.builder()::graph);
         this.graph = graph;
+        this.config = config;
+    }
+
+    Graph dslGraph() {
+        return graph;
+    }
+
+    boolean requiresExplicitNames() {
+        return config != null && config.ensureExplicitInternalResourceNaming;
+    }
+
+    /** Returns the settings of the application that this topology overrides. */
+    Map<String, Object> settingOverrides() {
+        return config == null ? Map.of() : config.taskOverrides();
     }
 
     /** Adds a source that reads topics. */
@@ -341,8 +355,9 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
     public <KIn, VIn, KOut, VOut> Topology addProcessor(
             String name, ProcessorSupplier<KIn, VIn, KOut, VOut> supplier, String... parentNames) {
         Arguments.checkSupplier(supplier, "processorSupplier");
-        graph.add(new ProcessorNode(name, List.of(parentNames), ProcessorOperator.of(supplier), List.of()));
-        BuiltInStoreBuilder.storesOf(supplier).forEach(store -> addStateStore(store, name));
+        var wrapped = graph.wrapping().wrap(name, supplier);
+        graph.add(new ProcessorNode(name, List.of(parentNames), ProcessorOperator.of(wrapped), List.of()));
+        BuiltInStoreBuilder.storesOf(wrapped).forEach(store -> addStateStore(store, name));
         return this;
     }
 

@@ -117,12 +117,13 @@ public class TopologyTestDriver implements Closeable {
 
     /** Creates a driver with the settings of an application and a wall-clock time. No setting is required. */
     public TopologyTestDriver(Topology topology, Properties settings, Instant initialWallClockTime) {
-        this(topology, parsed(settings), initialWallClockTime.toEpochMilli());
+        this(topology, parsed(topology, settings), initialWallClockTime.toEpochMilli());
     }
 
-    private static AppConfig parsed(Properties settings) {
+    private static AppConfig parsed(Topology topology, Properties settings) {
         Properties all = new Properties(settings);
         all.putAll(settings);
+        all.putAll(topology.settingOverrides());
         if (all.getProperty(StreamsConfig.APPLICATION_ID_CONFIG) == null) {
             all.put(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION);
         }

@@ -81,11 +81,9 @@ class StreamsConfigTest {
 
     @Test
     void keysOfKafkaStreamsThatMeanNothingHereAreAccepted() {
-        assertThat(AppConfig.parse(Map.of("application.id", "a", "poll.ms", "7", "max.task.idle.ms", "1"))
+        assertThat(AppConfig.parse(Map.of("application.id", "a", "poll.ms", "7", "upgrade.from", "4.0"))
                         .commitIntervalMs())
                 .isEqualTo(AppConfig.of("a").commitIntervalMs());
-        assertThatThrownBy(() -> AppConfig.parse(Map.of("application.id", "a", "processor.wrapper.class", "W")))
-                .hasMessageContaining("processor.wrapper.class is not supported");
     }
 
     @Test

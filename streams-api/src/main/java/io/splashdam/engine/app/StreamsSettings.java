@@ -59,6 +59,11 @@ public final class StreamsSettings {
             "default.client.supplier",
             "default.interactive.query.isolation.level",
             "enable.transactional.statestores",
+            "ensure.explicit.internal.resource.naming",
+            "max.task.idle.ms",
+            "processing.exception.handler.global.enabled",
+            "processor.wrapper.class",
+            "windowstore.changelog.additional.retention.ms",
             "cache.max.bytes.buffering",
             "application.server",
             "built.in.metrics.version",
@@ -74,10 +79,8 @@ public final class StreamsSettings {
             "allow.os.group.write.access",
             "buffered.records.per.partition",
             "dsl.store.format",
-            "ensure.explicit.internal.resource.naming",
             "group.protocol",
             "log.summary.interval.ms",
-            "max.task.idle.ms",
             "max.warmup.replicas",
             "poll.ms",
             "probing.rebalance.interval.ms",
@@ -92,11 +95,7 @@ public final class StreamsSettings {
             "task.assignor.class",
             "task.timeout.ms",
             "topology.optimization",
-            "upgrade.from",
-            "windowstore.changelog.additional.retention.ms");
-
-    /** Settings that are rejected, because ignoring them would change the results or their destination. */
-    private static final Set<String> REFUSED = Set.of("processor.wrapper.class");
+            "upgrade.from");
 
     /** An unknown name is treated as a typing error if its edit distance to a known one is below this limit. */
     private static final int MISTYPED_BELOW = 5;
@@ -106,20 +105,32 @@ public final class StreamsSettings {
 
     /** @param settings the values may be strings, numbers, classes or serdes */
     public StreamsSettings(Map<String, ?> settings) {
-        settings.forEach((key, value) ->
-                this.settings.put(key, value instanceof Class<?> type ? type.getName() : String.valueOf(value)));
+        settings.forEach((key, value) -> this.settings.put(
+                key,
+                value instanceof Class<?> type
+                        ? type.getName()
+                        : String.valueOf(value).trim()));
         this.asGiven = settings;
     }
 
-    /** Creates a parser for the settings. The defaults of a {@link Properties} object are included. */
+    /**
+     * Creates a parser for the settings. The defaults of a {@link Properties} object are included. The relocated
+     * artifact throws the exceptions of {@link StreamsConfig} here.
+     */
     public static StreamsSettings of(Map<?, ?> settings) {
+        return of(settings, Map.of());
+    }
+
+    /** Creates a parser like {@link #of(Map)}, for settings of which a topology overrides some. */
+    public static StreamsSettings of(Map<?, ?> settings, Map<String, Object> overrides) {
         Map<String, Object> all = new HashMap<>();
         if (settings instanceof Properties properties) {
             properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
         }
         settings.forEach((name, value) -> all.put(name.toString(), value));
+        all.putAll(overrides);
         all.values().removeIf(Objects::isNull);
-        return new StreamsSettings(all);
+        return new StreamsSettings(Artifact.IS_RELOCATED ? CompatibleSettings.checked(all) : all);
     }
 
     public AppConfig config() {
@@ -165,9 +176,6 @@ public final class StreamsSettings {
     }
 
     private static void check(String key) {
-        if (REFUSED.contains(key)) {
-            throw new IllegalArgumentException(key + " is not supported; docs/compatibility.md says why");
-        }
         if (WITHOUT_MEANING.contains(key)) {
             log.warn("{} has no effect here", key);
         } else if (!KNOWN.contains(key) && !key.startsWith(StreamsConfig.TOPIC_PREFIX)) {

@@ -334,8 +334,9 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Arguments.checkSupplier(supplier, "processorSupplier");
         Named given = given(named);
         String name = given != null ? given.name() : graph.newName("KSTREAM-PROCESSOR-");
+        var wrapped = graph.wrapping().wrap(name, supplier);
         graph.addProcessor(
-                name, node, ProcessorOperator.of(supplier), BuiltInStoreBuilder.storesOf(supplier), stateStoreNames);
+                name, node, ProcessorOperator.of(wrapped), BuiltInStoreBuilder.storesOf(wrapped), stateStoreNames);
         return new DslStream<>(graph, name, null, null, true);
     }
 
@@ -353,8 +354,9 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Arguments.checkSupplier(supplier, "processorSupplier");
         Named given = given(named);
         String name = given != null ? given.name() : graph.newName("KSTREAM-PROCESSVALUES-");
+        var wrapped = graph.wrapping().wrap(name, supplier);
         graph.addProcessor(
-                name, node, ProcessorOperator.of(supplier), BuiltInStoreBuilder.storesOf(supplier), stateStoreNames);
+                name, node, ProcessorOperator.of(wrapped), BuiltInStoreBuilder.storesOf(wrapped), stateStoreNames);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 

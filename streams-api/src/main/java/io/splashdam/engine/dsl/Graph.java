@@ -7,6 +7,7 @@ import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.operator.WatermarkSource;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
+import io.splashdam.engine.processor.ProcessorWrapping;
 import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.topology.OperatorSpec;
 import io.splashdam.engine.topology.ProcessorNode;
@@ -24,6 +25,7 @@ import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.processor.api.ProcessorWrapper;
 import io.splashdam.streams.state.StoreBuilder;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,7 +46,8 @@ public final class Graph {
 
     private static final Pattern GENERATED = Pattern.compile("K(STREAM|TABLE).*-[0-9]{10}-repartition");
 
-    private final TopologyBuilder builder;
+    private final TopologyBuilder builder = new TopologyBuilder();
+    private final ProcessorWrapping wrapping;
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
     private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
     private final Map<String, String> sourceOfRepartition = new HashMap<>();
@@ -55,8 +58,14 @@ public final class Graph {
 
     private int index;
 
-    public Graph(TopologyBuilder builder) {
-        this.builder = builder;
+    /** Creates an empty graph. {@code wrapper} is null if processors are not wrapped. */
+    public Graph(@Nullable ProcessorWrapper wrapper) {
+        this.wrapping = new ProcessorWrapping(wrapper);
+    }
+
+    /** Returns what wraps the processors of this graph. */
+    public ProcessorWrapping wrapping() {
+        return wrapping;
     }
 
     public TopologyBuilder builder() {
@@ -70,7 +79,9 @@ public final class Graph {
     /** A given name or a generated one; a number is used up by both: Kafka Streams does so. */
     public String name(@Nullable Named named, String prefix) {
         String generated = newName(prefix);
-        return named != null ? named.name() : generated;
+        String name = named != null ? named.name() : generated;
+        wrapping.declare(name, prefix);
+        return name;
     }
 
     /** A given name with a suffix, or a generated one. */
@@ -84,7 +95,24 @@ public final class Graph {
     }
 
     public void add(TopologyNode topologyNode) {
-        builder.add(topologyNode);
+        if (topologyNode instanceof ProcessorNode processor) {
+            addWrapped(processor);
+        } else {
+            builder.add(topologyNode);
+        }
+    }
+
+    private void addWrapped(ProcessorNode node) {
+        ProcessorWrapping.Wrapped wrapped = wrapping.wrap(node);
+        if (wrapped == null) {
+            builder.add(node);
+            return;
+        }
+        builder.add(new ProcessorNode(node.name(), node.parents(), wrapped, node.stores()));
+        for (StoreBuilder<?> store : wrapped.stores()) {
+            addStore(store);
+            builder.connect(node.name(), store.name());
+        }
     }
 
     /** The source of a stream; one that reads the same topics already is used again, though the number of a name is used up. */
@@ -143,7 +171,7 @@ public final class Graph {
     }
 
     void addProcessor(String name, String parent, OperatorSpec operator) {
-        builder.add(new ProcessorNode(name, List.of(parent), operator, List.of()));
+        add(new ProcessorNode(name, List.of(parent), operator, List.of()));
     }
 
     /** A processor with stores: some come with it, some have been added before. */
@@ -246,6 +274,7 @@ public final class Graph {
         OperatorFactory byNeed = OperatorFactory.withoutUserCode(
                 context -> (beforeLeftJoins.contains(filterName) ? PassThrough.factory() : DropNullKeys.factory())
                         .create(context));
+        wrapping.declare(filter, "KSTREAM-FILTER-");
         addProcessor(filter, parent, byNeed);
         builder.add(new SinkNode(sink, List.of(filter), topic, keySerde, valueSerde, partitioner, null));
         builder.add(new SourceNode(source, List.of(topic), keySerde, valueSerde, null));

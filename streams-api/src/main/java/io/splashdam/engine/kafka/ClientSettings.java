@@ -58,7 +58,7 @@ record ClientSettings(
     /**
      * How long an unfinished transaction of a failed member can block readers at most. Same value as in Kafka Streams.
      */
-    private static final int TRANSACTION_TIMEOUT_MS = 10_000;
+    private static final int TRANSACTION_TIMEOUT_MS = ClientConfigs.TRANSACTION_TIMEOUT_MS;
 
     private static final int BATCH_BYTES = 128 * 1024;
     private static final int POLL_RECORDS = 16 * 1024;

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 public final class Output {
+    /** Stands for all children in the place of an index. */
+    public static final int ALL_CHILDREN = Integer.MIN_VALUE;
+
     private final List<String> names = new ArrayList<>();
     private final List<Operator> operators = new ArrayList<>();
     private final boolean isRowByRow;
@@ -20,6 +23,15 @@ public final class Output {
     private int excludedChild = -1;
     private final RecordBatch single = new RecordBatch();
     private final RecordBatch alone = new RecordBatch();
+
+    private @Nullable Interceptor interceptor;
+
+    /** Receives the batches of an output instead of its children, and passes them on with {@link #deliver}. */
+    @FunctionalInterface
+    public interface Interceptor {
+        /** Receives a batch for one child, or for {@link Output#ALL_CHILDREN}. */
+        void intercept(RecordBatch batch, int child);
+    }
 
     /** Creates an output that forwards whole batches. */
     public Output() {
@@ -114,7 +126,19 @@ public final class Output {
      * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
      */
     public void forward(RecordBatch batch) {
-        if (isRowByRow && batch.count() > 1) {
+        forward(batch, ALL_CHILDREN);
+    }
+
+    /** Sets the receiver of everything that is forwarded from now on. */
+    public void setInterceptor(Interceptor receiver) {
+        interceptor = receiver;
+    }
+
+    /** Forwards a batch like {@link #forward(RecordBatch, int)}, but not to the interceptor. */
+    public void deliver(RecordBatch batch, int child) {
+        if (child != ALL_CHILDREN) {
+            forwardToChild(batch, child);
+        } else if (isRowByRow && batch.count() > 1) {
             for (int row = 0; row < batch.count(); row++) {
                 single.viewRow(batch, row);
                 forwardWhole(single);
@@ -127,7 +151,7 @@ public final class Output {
     private void forwardWhole(RecordBatch batch) {
         for (int i = 0; i < operators.size(); i++) {
             if (i != excludedChild) {
-                forward(batch, i);
+                forwardToChild(batch, i);
             }
         }
     }
@@ -139,6 +163,14 @@ public final class Output {
      * @throws OperatorFailure if the child throws an exception
      */
     public void forward(RecordBatch batch, int child) {
+        if (interceptor == null) {
+            deliver(batch, child);
+        } else {
+            interceptor.intercept(batch, child);
+        }
+    }
+
+    private void forwardToChild(RecordBatch batch, int child) {
         if (batch.count() == 0) {
             return;
         }

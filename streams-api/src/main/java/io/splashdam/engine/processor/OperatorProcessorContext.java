@@ -127,13 +127,13 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     @Override
     public Map<String, Object> appConfigs() {
-        return context.appConfigs();
+        return context.shared("settings of processors", () -> ProcessorSettings.of(context.appConfigs()));
     }
 
     @Override
     public Map<String, Object> appConfigsWithPrefix(String prefix) {
         Map<String, Object> found = new HashMap<>();
-        appConfigs().forEach((key, value) -> {
+        context.appConfigs().forEach((key, value) -> {
             if (key.startsWith(prefix)) {
                 found.put(key.substring(prefix.length()), value);
             }

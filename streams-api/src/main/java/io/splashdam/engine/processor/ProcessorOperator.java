@@ -59,17 +59,18 @@ public final class ProcessorOperator implements Operator {
             in.currentRow(row);
             context.begin(in, row);
             try {
-                Record<Object, Object> record = new Record<>(
-                        in.keys().get(row),
-                        in.values().get(row),
-                        in.timestampMs(row),
-                        new RecordHeaders(in.headers(row)));
+                Record<Object, Object> record = record(in, row);
                 context.setHeaders(record.headers());
                 processor.process(record);
             } finally {
                 context.end();
             }
         }
+    }
+
+    static Record<Object, Object> record(RecordBatch in, int row) {
+        return new Record<>(
+                in.keys().get(row), in.values().get(row), in.timestampMs(row), new RecordHeaders(in.headers(row)));
     }
 
     @Override

@@ -27,13 +27,11 @@ public final class TopologyBuilder {
     private @Nullable TopologyException deferred;
 
     /**
-     * Returns a builder whose methods throw no {@link TopologyException} until {@link #throwDeferred} has been called.
-     * The DSL of Kafka Streams reports conflicts in {@code build()}.
+     * Defers each {@link TopologyException} until {@link #throwDeferred} is called. The DSL of Kafka Streams reports
+     * conflicts in {@code build()}.
      */
-    public static TopologyBuilder deferring() {
-        TopologyBuilder builder = new TopologyBuilder();
-        builder.isDeferring = true;
-        return builder;
+    public void defer() {
+        isDeferring = true;
     }
 
     /** Throws the first exception that has been deferred, if there is one. Later exceptions are not deferred. */

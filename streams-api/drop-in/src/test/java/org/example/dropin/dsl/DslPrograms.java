@@ -15,6 +15,8 @@ public final class DslPrograms {
         DeprecatedPrograms.observe(programs);
         OwnWindowPrograms.observe(programs);
         SuppressPrograms.observe(programs);
+        ConfigPrograms.observe(programs);
+        WrapperPrograms.observe(programs);
         Map<String, List<String>> seen = new LinkedHashMap<>();
         programs.forEach((name, program) -> {
             try {

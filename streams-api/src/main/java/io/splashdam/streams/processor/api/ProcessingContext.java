@@ -48,7 +48,7 @@ public interface ProcessingContext {
     /** Requests a commit as soon as possible. */
     void commit();
 
-    /** Returns all settings of the application as they were given. */
+    /** Returns all settings of the application. Those of Kafka Streams have their types and defaults. */
     Map<String, Object> appConfigs();
 
     /** Returns the settings whose names begin with a prefix, without that prefix. */

@@ -1,0 +1,114 @@
+package io.splashdam.streams;
+
+import io.splashdam.engine.kafka.ClientConfigs;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the settings whose validity depends on their syntax or on other settings. The rules are Kafka Streams'. */
+final class SettingRules {
+    private static final Set<String> OPTIMIZATIONS = Set.of(
+            SettingNames.REUSE_KTABLE_SOURCE_TOPICS,
+            SettingNames.MERGE_REPARTITION_TOPICS,
+            SettingNames.SINGLE_STORE_SELF_JOIN);
+    private static final String TRANSACTION_TIMEOUT = "producer.transaction.timeout.ms";
+
+    private SettingRules() {}
+
+    static void check(StreamsConfig config) {
+        checkTags(config.getClientTags(), config.getList(SettingNames.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG));
+        if (SettingNames.EXACTLY_ONCE_V2.equals(config.getString(SettingNames.PROCESSING_GUARANTEE_CONFIG))) {
+            checkTransactionTimeout(config);
+        }
+        if (config.getBoolean(SettingNames.ENABLE_METRICS_PUSH_CONFIG)) {
+            checkMetricsPush(config.originals());
+        }
+    }
+
+    static Set<String> optimizations(String text) {
+        Set<String> chosen = new HashSet<>(List.of(text.split("\\s*,\\s*")));
+        if (text.equals(SettingNames.OPTIMIZE)) {
+            return new HashSet<>(OPTIMIZATIONS);
+        }
+        if (text.equals(SettingNames.NO_OPTIMIZATION)) {
+            return new HashSet<>();
+        }
+        if (!OPTIMIZATIONS.containsAll(chosen)) {
+            throw new ConfigException(
+                    SettingNames.TOPOLOGY_OPTIMIZATION_CONFIG,
+                    text,
+                    "it is not a valid optimization config; expected none, all, or some of "
+                            + new TreeSet<>(OPTIMIZATIONS));
+        }
+        return chosen;
+    }
+
+    static void checkEndpoint(String name, @Nullable Object value) {
+        if (!(value instanceof String endpoint) || !(endpoint.isBlank() || hasHostAndPort(endpoint))) {
+            throw new ConfigException(name, value, "expected host:port or protocol://host:port");
+        }
+    }
+
+    private static boolean hasHostAndPort(String endpoint) {
+        try {
+            return Utils.getHost(endpoint) != null && Utils.getPort(endpoint) != null;
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
+    private static void checkTags(Map<String, String> tags, List<String> used) {
+        if (tags.size() > SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE) {
+            throw new ConfigException("At most " + SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE
+                    + " client tags can be specified using client.tag. prefix.");
+        }
+        if (!tags.keySet().containsAll(used)) {
+            throw new ConfigException(
+                    SettingNames.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG,
+                    used,
+                    "each tag needs a value; set client.tag.<tag>");
+        }
+        tags.forEach((key, value) -> {
+            checkTagPart(key, "key", key, SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_KEY_LENGTH);
+            checkTagPart(key, "value", value, SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH);
+        });
+    }
+
+    private static void checkTagPart(String key, String part, String text, int maxLength) {
+        if (text.isBlank() || text.length() > maxLength) {
+            throw new ConfigException(
+                    SettingNames.CLIENT_TAG_PREFIX + key,
+                    text,
+                    "expected a tag " + part + " of 1 to " + maxLength + " characters");
+        }
+    }
+
+    private static void checkTransactionTimeout(StreamsConfig config) {
+        Object given = config.originals().getOrDefault(TRANSACTION_TIMEOUT, ClientConfigs.TRANSACTION_TIMEOUT_MS);
+        long intervalMs = config.getLong(SettingNames.COMMIT_INTERVAL_MS_CONFIG);
+        if (ConfigDef.parseType(TRANSACTION_TIMEOUT, given, ConfigDef.Type.INT) instanceof Integer timeoutMs
+                && timeoutMs < intervalMs) {
+            throw new IllegalArgumentException(
+                    "Transaction timeout " + timeoutMs + " was set lower than streams commit interval " + intervalMs
+                            + ". Lower commit.interval.ms, or raise " + TRANSACTION_TIMEOUT + ".");
+        }
+    }
+
+    /** The application's metrics are pushed by its main consumers and its admin client. */
+    private static void checkMetricsPush(Map<String, Object> given) {
+        String push = SettingNames.ENABLE_METRICS_PUSH_CONFIG;
+        List<String> keys = List.of(SettingNames.MAIN_CONSUMER_PREFIX + push, SettingNames.ADMIN_CLIENT_PREFIX + push);
+        for (String key :
+                keys.stream().anyMatch(given::containsKey) ? keys : List.of(SettingNames.CONSUMER_PREFIX + push)) {
+            if (String.valueOf(given.get(key)).equalsIgnoreCase("false")) {
+                throw new ConfigException(key, false, "it contradicts " + push + "=true; set both to the same value");
+            }
+        }
+    }
+}
