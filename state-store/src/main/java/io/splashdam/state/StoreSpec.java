@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param shape the structure of the keys and the retention time
  * @param changelogConfig topic settings of the changelog by their Kafka names
  * @param type where the entries are kept
+ * @param sourceTopic an input topic that serves as the changelog, and that the store does not write; null if the store
+ *     has its own changelog or none
  */
 public record StoreSpec(
         String name,
@@ -21,7 +23,8 @@ public record StoreSpec(
         boolean isLogged,
         StoreShape shape,
         Map<String, String> changelogConfig,
-        StoreType type) {
+        StoreType type,
+        @Nullable String sourceTopic) {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
 
     /** Creates the specification of a key-value store. */
@@ -51,6 +54,27 @@ public record StoreSpec(
         int prefixBytes = shape.prefixBytes();
         return layout.hasHeaders()
                 && (prefixBytes == 0 || !StoreShape.isTimeKey(key, at + prefixBytes, length - prefixBytes));
+    }
+
+    /** Creates the specification of a store that does not use an input topic as its changelog. */
+    public StoreSpec(
+            String name,
+            ValueLayout layout,
+            boolean isLogged,
+            StoreShape shape,
+            Map<String, String> changelogConfig,
+            StoreType type) {
+        this(name, layout, isLogged, shape, changelogConfig, type, null);
+    }
+
+    /** Returns a copy that is restored from an input topic. */
+    public StoreSpec withSourceTopic(String topic) {
+        return new StoreSpec(name, layout, true, shape, Map.of(), type, topic);
+    }
+
+    /** Returns true if the store writes its changes to a topic of its own. */
+    public boolean hasOwnChangelog() {
+        return isLogged && sourceTopic == null;
     }
 
     /** Returns a copy with other changelog settings. */

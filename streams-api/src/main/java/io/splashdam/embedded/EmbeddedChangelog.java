@@ -68,6 +68,11 @@ final class EmbeddedChangelog implements ChangelogReader {
 
     @Override
     public long read(long fromOffset, RecordReceiver sink) {
+        return read(fromOffset, Long.MAX_VALUE, sink);
+    }
+
+    @Override
+    public long read(long fromOffset, long toOffset, RecordReceiver sink) {
         if (reader.position() != fromOffset) {
             reader.seek(fromOffset);
         }
@@ -86,17 +91,17 @@ final class EmbeddedChangelog implements ChangelogReader {
             view.wrap(batches, at);
             at += view.sizeBytes();
             if (!view.isControl()) {
-                readBatch(fromOffset, sink);
+                readBatch(fromOffset, toOffset, sink);
             }
         }
-        return reader.position();
+        return Math.min(reader.position(), toOffset);
     }
 
-    private void readBatch(long fromOffset, RecordReceiver sink) {
+    private void readBatch(long fromOffset, long toOffset, RecordReceiver sink) {
         cursor.open(view);
         RecordView record = cursor.record();
         while (cursor.next()) {
-            if (record.offset() >= fromOffset && record.hasKey()) {
+            if (record.offset() >= fromOffset && record.offset() < toOffset && record.hasKey()) {
                 byte[] bytes = record.buffer().array();
                 int shift = record.buffer().arrayOffset();
                 if (sink.needsHeaders()) {

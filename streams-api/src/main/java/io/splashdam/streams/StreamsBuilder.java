@@ -33,8 +33,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a topology with the operators of the DSL.
@@ -177,6 +179,9 @@ public class StreamsBuilder {
                 values,
                 consumed.resetPolicy(),
                 UserChoices.times(consumed.timestampExtractor())));
+        if (!materialized.shape().isExpiring()) {
+            graph.addTopicOfTable(store, topic);
+        }
         return graph.sourceTable(
                 name, source, StoredTable.of(store, materialized, keys, values), materialized, keys, values);
     }
@@ -287,9 +292,19 @@ public class StreamsBuilder {
         return this;
     }
 
-    /** Returns the topology like {@link #build()}. The setting {@code topology.optimization} has no effect. */
-    public Topology build(Properties settings) {
-        return build();
+    /**
+     * Returns the topology like {@link #build()}, with the optimizations that {@code topology.optimization} lists. They
+     * change the names of internal topics as they do in Kafka Streams.
+     *
+     * @param settings may be null
+     */
+    public Topology build(@Nullable Properties settings) {
+        Object chosen = settings == null ? null : settings.get(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG);
+        graph.complete(chosen == null ? Set.of() : StreamsConfig.verifyTopologyOptimizationConfigs((String) chosen));
+        if (topology.requiresExplicitNames()) {
+            GeneratedNames.expectNone(graph.builder().graph());
+        }
+        return topology;
     }
 
     /**
@@ -299,10 +314,6 @@ public class StreamsBuilder {
      *     requires
      */
     public Topology build() {
-        graph.builder().throwDeferred();
-        if (topology.requiresExplicitNames()) {
-            GeneratedNames.expectNone(graph.builder().graph());
-        }
-        return topology;
+        return build(null);
     }
 }

@@ -5,10 +5,11 @@ import io.splashdam.streams.test.TestRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,31 +20,27 @@ import org.jspecify.annotations.Nullable;
 public class TestInputTopic<K, V> {
     private final TopologyTestDriver driver;
     private final String topic;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Serializer<K> keySerializer;
+    private final Serializer<V> valueSerializer;
     private final Duration autoAdvance;
     private @Nullable Instant time; // null: the driver's
-
-    TestInputTopic(TopologyTestDriver driver, String topic, Serde<K> keySerde, Serde<V> valueSerde) {
-        this(driver, topic, keySerde, valueSerde, null, Duration.ZERO);
-    }
 
     TestInputTopic(
             TopologyTestDriver driver,
             String topic,
-            Serde<K> keySerde,
-            Serde<V> valueSerde,
+            Serializer<K> keySerializer,
+            Serializer<V> valueSerializer,
             @Nullable Instant startTime,
             Duration autoAdvance) {
-        if (autoAdvance.isNegative()) {
+        if (Objects.requireNonNull(autoAdvance, "autoAdvance cannot be null").isNegative()) {
             throw new IllegalArgumentException("Time cannot go back, but is to advance by " + autoAdvance);
         }
         this.time = startTime;
         this.autoAdvance = autoAdvance;
         this.driver = driver;
         this.topic = topic;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.keySerializer = Objects.requireNonNull(keySerializer, "keySerializer cannot be null");
+        this.valueSerializer = Objects.requireNonNull(valueSerializer, "valueSerializer cannot be null");
     }
 
     /** The time of records without one; each moves it on by what the topic was created with. */
@@ -76,13 +73,13 @@ public class TestInputTopic<K, V> {
     }
 
     /** Writes a record without a key. */
-    public void pipeInput(@Nullable V value, Instant timestamp) {
+    public void pipeInput(@Nullable V value, @Nullable Instant timestamp) {
         pipeInput(null, value, timestamp);
     }
 
     /** Writes a record. */
-    public void pipeInput(@Nullable K key, @Nullable V value, Instant timestamp) {
-        pipeInput(key, value, timestamp.toEpochMilli());
+    public void pipeInput(@Nullable K key, @Nullable V value, @Nullable Instant timestamp) {
+        pipeInput(new TestRecord<>(key, value, timestamp));
     }
 
     /** Writes a record with its headers. */
@@ -109,8 +106,8 @@ public class TestInputTopic<K, V> {
     public void pipeInput(@Nullable K key, @Nullable V value, long timestampMs, List<Header> headers) {
         // The serializers may add headers.
         Headers all = new RecordHeaders(headers);
-        byte[] keyBytes = keySerde.serializer().serialize(topic, all, key);
-        byte[] valueBytes = valueSerde.serializer().serialize(topic, all, value);
+        byte[] keyBytes = keySerializer.serialize(topic, all, key);
+        byte[] valueBytes = valueSerializer.serialize(topic, all, value);
         driver.pipe(topic, new StoredRecord(timestampMs, keyBytes, valueBytes, List.of(all.toArray())));
     }
 
@@ -144,6 +141,8 @@ public class TestInputTopic<K, V> {
 
     @Override
     public String toString() {
-        return "TestInputTopic[topic='" + topic + "']";
+        return "TestInputTopic[topic='" + topic + "', keySerializer="
+                + keySerializer.getClass().getSimpleName() + ", valueSerializer="
+                + valueSerializer.getClass().getSimpleName() + "]";
     }
 }

@@ -8,9 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,18 @@ import org.jspecify.annotations.Nullable;
 public class TestOutputTopic<K, V> {
     private final TopologyTestDriver driver;
     private final String topic;
-    private final Serde<K> keySerde;
-    private final Serde<V> valueSerde;
+    private final Deserializer<K> keyDeserializer;
+    private final Deserializer<V> valueDeserializer;
 
-    TestOutputTopic(TopologyTestDriver driver, String topic, Serde<K> keySerde, Serde<V> valueSerde) {
+    TestOutputTopic(
+            TopologyTestDriver driver,
+            String topic,
+            Deserializer<K> keyDeserializer,
+            Deserializer<V> valueDeserializer) {
         this.driver = driver;
-        this.topic = topic;
-        this.keySerde = keySerde;
-        this.valueSerde = valueSerde;
+        this.topic = Objects.requireNonNull(topic, "topicName cannot be null");
+        this.keyDeserializer = Objects.requireNonNull(keyDeserializer, "keyDeserializer cannot be null");
+        this.valueDeserializer = Objects.requireNonNull(valueDeserializer, "valueDeserializer cannot be null");
     }
 
     /** Returns true if all records have been read. */
@@ -48,8 +53,8 @@ public class TestOutputTopic<K, V> {
             throw new NoSuchElementException("Expected a record in " + topic + ", but it is empty");
         }
         Headers headers = new RecordHeaders(record.headers());
-        K key = keySerde.deserializer().deserialize(topic, headers, record.key());
-        V value = valueSerde.deserializer().deserialize(topic, headers, record.value());
+        K key = keyDeserializer.deserialize(topic, headers, record.key());
+        V value = valueDeserializer.deserialize(topic, headers, record.value());
         return new TestRecord<>(key, value, headers, Instant.ofEpochMilli(record.timestampMs()));
     }
 
@@ -96,6 +101,9 @@ public class TestOutputTopic<K, V> {
         Map<@Nullable K, @Nullable V> last = new LinkedHashMap<>();
         while (!isEmpty()) {
             KeyValue<K, V> record = readKeyValue();
+            if (record.key == null) {
+                throw new IllegalStateException("Null keys not allowed with readKeyValuesToMap method");
+            }
             last.put(record.key, record.value);
         }
         return last;
@@ -103,6 +111,8 @@ public class TestOutputTopic<K, V> {
 
     @Override
     public String toString() {
-        return "TestOutputTopic[topic='" + topic + "', size=" + getQueueSize() + "]";
+        return "TestOutputTopic[topic='" + topic + "', keyDeserializer="
+                + keyDeserializer.getClass().getSimpleName() + ", valueDeserializer="
+                + valueDeserializer.getClass().getSimpleName() + ", size=" + getQueueSize() + "]";
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.processor.TopicNameExtractor;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -73,5 +74,9 @@ public interface TopologyDescription {
         /** Returns the name of the topic, or null if the topic is chosen for each record. */
         @Nullable
         String topic();
+
+        /** Returns the extractor that chooses the topic of each record, or null if the sink has a fixed topic. */
+        @Nullable
+        TopicNameExtractor<?, ?> topicNameExtractor();
     }
 }

@@ -1,10 +1,12 @@
 package io.splashdam.streams;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.app.Artifact;
 import io.splashdam.engine.app.FoundSources;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.runtime.Engine;
 import io.splashdam.engine.runtime.EngineConfig;
+import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.engine.runtime.StoreOpener;
@@ -17,10 +19,12 @@ import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.testing.MemoryLog;
 import io.splashdam.engine.testing.StoredRecord;
+import io.splashdam.engine.testing.UnprocessedRecords;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
@@ -48,6 +52,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,6 +77,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The driver commits after each record. Topics have one partition and need not be created. Must be used by the
  * test's thread only.
+ *
+ * <p>In {@code kafka-streams-test-utils}, all nodes run in one task and share its stream time, and repartition topics
+ * can be read, as in the driver of Kafka Streams. In {@code splashdam-streams-api}, and with watermarks, each
+ * sub-topology has its own task, and records are repartitioned in memory.
  */
 public class TopologyTestDriver implements Closeable {
     /** The cache size with which tables forward every update. */
@@ -95,11 +104,12 @@ public class TopologyTestDriver implements Closeable {
     private final SourceBatch batch = new SourceBatch();
     private final DefaultSerdes serdes;
     private final StoreOpener stores = new InMemory();
+    private final UnprocessedRecords unprocessed = new UnprocessedRecords();
     private long nowMs;
 
-    /** Creates a driver whose wall clock starts at 0. */
+    /** Creates a driver whose wall clock starts at 0, or at the current time in {@code kafka-streams-test-utils}. */
     public TopologyTestDriver(Topology topology) {
-        this(topology, (Serde<?>) null, null, 0L);
+        this(topology, Artifact.IS_RELOCATED ? null : Instant.EPOCH);
     }
 
     /**
@@ -107,17 +117,21 @@ public class TopologyTestDriver implements Closeable {
      * current time.
      */
     public TopologyTestDriver(Topology topology, Properties settings) {
-        this(topology, settings, InstantSource.system().instant());
+        this(topology, settings, null);
     }
 
-    /** Creates a driver whose wall clock starts at the given time. */
-    public TopologyTestDriver(Topology topology, Instant initialWallClockTime) {
+    /** Creates a driver whose wall clock starts at the given time, or at the current time if that is null. */
+    public TopologyTestDriver(Topology topology, @Nullable Instant initialWallClockTime) {
         this(topology, new Properties(), initialWallClockTime);
     }
 
     /** Creates a driver with the settings of an application and a wall-clock time. No setting is required. */
-    public TopologyTestDriver(Topology topology, Properties settings, Instant initialWallClockTime) {
-        this(topology, parsed(topology, settings), initialWallClockTime.toEpochMilli());
+    public TopologyTestDriver(Topology topology, Properties settings, @Nullable Instant initialWallClockTime) {
+        this(
+                topology,
+                parsed(topology, settings),
+                Objects.requireNonNullElseGet(initialWallClockTime, InstantSource.system()::instant)
+                        .toEpochMilli());
     }
 
     private static AppConfig parsed(Topology topology, Properties settings) {
@@ -196,12 +210,15 @@ public class TopologyTestDriver implements Closeable {
             EngineConfig config,
             @Nullable TimestampExtractor defaultExtractor,
             long initialMs) {
-        this.topology = topology.snapshot();
-        this.config = config;
+        boolean isOneTask =
+                Artifact.IS_RELOCATED && WatermarkedSubTopologies.of(topology).isEmpty();
+        this.topology = isOneTask ? topology.merged() : topology.snapshot();
+        this.config = isOneTask ? config.withExchange(Exchange.TOPIC) : config;
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
         this.nowMs = initialMs;
-        TaskBuilder.check(topology, serdes);
+        TaskBuilder.check(topology, serdes, !isOneTask);
+        log.onCommitted(this::onWritten);
         this.globals = new GlobalStores(config.applicationId(), topology, serdes, config.metrics(), log, stores);
         globals.open(nowMs);
         if (FoundSources.patterns(topology).isEmpty()) {
@@ -215,7 +232,7 @@ public class TopologyTestDriver implements Closeable {
         }
         isBegun = true;
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
-        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
+        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
         for (List<SubTopology> group : taskPlan.groups()) {
             Engine engine = new Engine(topology, taskPlan, config, log, stores);
             engines.add(engine);
@@ -231,22 +248,16 @@ public class TopologyTestDriver implements Closeable {
 
     /** Returns an input topic with serdes. Kafka Streams does not have this method. */
     public <K, V> TestInputTopic<K, V> createInputTopic(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
-        if (!isBegun) {
-            log.partitionCount(topic); // there it is
-        } else if (!readers.containsKey(topic) && !globals.reads(topic)) {
-            throw new IllegalArgumentException("The topology does not read " + topic + ", but " + readers.keySet());
-        }
-        return new TestInputTopic<>(this, topic, keySerde, valueSerde);
+        return input(topic, keySerde.serializer(), valueSerde.serializer(), null, Duration.ZERO);
     }
 
     /**
-     * Returns an input topic. Topics for a pattern must be created before the first record.
-     *
-     * @throws IllegalArgumentException if the topology does not read the topic
+     * Returns an input topic whose time begins at that of the wall clock. Topics for a pattern must be created before
+     * the first record. Writing to a topic that the topology does not read throws an {@link IllegalArgumentException}.
      */
     public <K, V> TestInputTopic<K, V> createInputTopic(
             String topic, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
-        return createInputTopic(topic, Codecs.sides(keySerializer, null), Codecs.sides(valueSerializer, null));
+        return createInputTopic(topic, keySerializer, valueSerializer, Instant.ofEpochMilli(nowMs), Duration.ZERO);
     }
 
     /** Returns an input topic whose time advances by {@code autoAdvance} with each record that has no timestamp. */
@@ -256,25 +267,33 @@ public class TopologyTestDriver implements Closeable {
             Serializer<V> valueSerializer,
             Instant startTimestamp,
             Duration autoAdvance) {
-        createInputTopic(topic, keySerializer, valueSerializer); // checked
-        return new TestInputTopic<>(
-                this,
-                topic,
-                Codecs.sides(keySerializer, null),
-                Codecs.sides(valueSerializer, null),
-                startTimestamp,
-                autoAdvance);
+        Objects.requireNonNull(startTimestamp, "startTimestamp cannot be null");
+        return input(topic, keySerializer, valueSerializer, startTimestamp, autoAdvance);
+    }
+
+    private <K, V> TestInputTopic<K, V> input(
+            String topic,
+            Serializer<K> keySerializer,
+            Serializer<V> valueSerializer,
+            @Nullable Instant start,
+            Duration autoAdvance) {
+        Objects.requireNonNull(topic, "topicName cannot be null");
+        if (!isBegun) {
+            // This creates the topic, so that a pattern finds it.
+            log.partitionCount(topic);
+        }
+        return new TestInputTopic<>(this, topic, keySerializer, valueSerializer, start, autoAdvance);
     }
 
     /** Returns an output topic. */
     public <K, V> TestOutputTopic<K, V> createOutputTopic(
             String topic, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
-        return createOutputTopic(topic, Codecs.sides(null, keyDeserializer), Codecs.sides(null, valueDeserializer));
+        return new TestOutputTopic<>(this, topic, keyDeserializer, valueDeserializer);
     }
 
     /** Returns an output topic with serdes. Kafka Streams does not have this method. */
     public <K, V> TestOutputTopic<K, V> createOutputTopic(String topic, Serde<K> keySerde, Serde<V> valueSerde) {
-        return new TestOutputTopic<>(this, topic, keySerde, valueSerde);
+        return createOutputTopic(topic, keySerde.deserializer(), valueSerde.deserializer());
     }
 
     /** Returns the number of records that all tasks have dropped. Kafka Streams does not have this method. */
@@ -300,13 +319,16 @@ public class TopologyTestDriver implements Closeable {
 
     /** Advances the wall clock, and runs the punctuations that are due. */
     public void advanceWallClockTime(Duration by) {
+        if (Objects.requireNonNull(by, "advance cannot be null").isNegative()) {
+            throw new IllegalArgumentException("Expected an advance of at least 0, but found " + by);
+        }
         begin();
         nowMs += by.toMillis();
         for (Engine engine : engines) {
             engine.punctuate(nowMs);
             engine.commit();
         }
-        rereadOwnTopics("");
+        processAll();
     }
 
     /**
@@ -322,7 +344,7 @@ public class TopologyTestDriver implements Closeable {
     /** Returns all stores by name. */
     public Map<String, StateStore> getAllStateStores() {
         Map<String, StateStore> all = new TreeMap<>();
-        topology.storeNames().forEach(name -> all.put(name, getStateStore(name)));
+        topology.storeNames().forEach(name -> all.put(name, view(name, StoreViews::of)));
         return all;
     }
 
@@ -420,39 +442,32 @@ public class TopologyTestDriver implements Closeable {
 
     void pipe(String topic, StoredRecord record) {
         begin();
-        TopicPartition partition = new TopicPartition(topic, 0);
-        long offset = log.records(partition).size();
-        log.records(partition).add(record);
-        pipedIn.computeIfAbsent(topic, any -> new BitSet()).set((int) offset);
-        fill(batch, partition, offset, record);
-        if (globals.reads(topic)) {
-            globals.process(batch, nowMs);
-            return;
+        if (!readers.containsKey(topic) && !globals.reads(topic)) {
+            throw new IllegalArgumentException("Unknown topic: " + topic);
         }
-        Engine engine = readers.get(topic);
-        if (engine == null) {
-            throw new IllegalArgumentException("The topology does not read " + topic);
-        }
-        engine.process(batch);
-        engine.processWaiting();
-        engine.commit();
-        rereadOwnTopics(topic);
+        List<StoredRecord> records = log.records(new TopicPartition(topic, 0));
+        pipedIn.computeIfAbsent(topic, any -> new BitSet()).set(records.size());
+        records.add(record);
+        onWritten(new UnprocessedRecords.Entry(topic, records.size() - 1L, record));
+        processAll();
     }
 
-    /** What the topology wrote into topics that it reads itself. */
-    private void rereadOwnTopics(String written) {
+    private void onWritten(UnprocessedRecords.Entry entry) {
+        if (readers.containsKey(entry.topic())) {
+            unprocessed.add(entry);
+        }
+    }
+
+    /** Processes and commits one record after the other, including those that the topology writes for itself. */
+    private void processAll() {
         refillGlobals();
-        for (Map.Entry<String, Engine> reader : readers.entrySet()) {
-            TopicPartition partition = new TopicPartition(reader.getKey(), 0);
-            long next = log.committedOffsets(config.applicationId()).getOrDefault(partition, 0L);
-            while (!reader.getKey().equals(written)
-                    && next < log.records(partition).size()) {
-                fill(batch, partition, next, log.records(partition).get((int) next));
-                reader.getValue().process(batch);
-                reader.getValue().processWaiting();
-                reader.getValue().commit();
-                next++;
-            }
+        for (UnprocessedRecords.Entry next = unprocessed.poll(); next != null; next = unprocessed.poll()) {
+            Engine engine = Objects.requireNonNull(readers.get(next.topic()));
+            fill(batch, new TopicPartition(next.topic(), 0), next.offset(), next.record());
+            engine.process(batch);
+            engine.processWaiting();
+            engine.commit();
+            refillGlobals();
         }
     }
 

@@ -43,6 +43,15 @@ public interface ChangelogReader extends AutoCloseable {
      */
     long read(long fromOffset, RecordReceiver sink);
 
+    /**
+     * Reads like {@link #read(long, RecordReceiver)}, but no record at {@code toOffset} or later. Only readers of topics
+     * that can be inputs have to support this.
+     */
+    default long read(long fromOffset, long toOffset, RecordReceiver sink) {
+        throw new UnsupportedOperationException(
+                "Expected a reader of an input topic, but found " + getClass().getName());
+    }
+
     @Override
     void close();
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.File;
+import java.lang.reflect.Method;
+import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -73,15 +75,26 @@ enum Library {
      * the JDK's types.
      */
     Object call(Class<?> program, String method) throws Exception {
+        try (URLClassLoader loader = loader()) {
+            return invoke(loader, loader.loadClass(program.getName()).getMethod(method));
+        }
+    }
+
+    /** Returns a new class loader that sees this library. */
+    URLClassLoader loader() throws MalformedURLException {
         List<URL> urls = new ArrayList<>();
         for (Path entry : classPath()) {
             urls.add(entry.toUri().toURL());
         }
+        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    /** Calls a static method, with its class loader as that of the thread. */
+    static Object invoke(ClassLoader loader, Method method, Object... arguments) throws ReflectiveOperationException {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader =
-                new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        try {
             Thread.currentThread().setContextClassLoader(loader);
-            return loader.loadClass(program.getName()).getMethod(method).invoke(null);
+            return method.invoke(null, arguments);
         } finally {
             Thread.currentThread().setContextClassLoader(previous);
         }

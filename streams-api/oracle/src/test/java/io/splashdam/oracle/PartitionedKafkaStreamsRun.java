@@ -121,7 +121,7 @@ final class PartitionedKafkaStreamsRun implements AutoCloseable {
                 inputs = replaced("partitionsByInputTopic");
                 globals = replaced("globalPartitionsByInputTopic");
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("Expected the driver of kafka-streams-test-utils 4.3.1", e);
+                throw new IllegalStateException("Expected the driver of kafka-streams-test-utils 4.4.0", e);
             }
         }
 

@@ -1,7 +1,6 @@
 package io.splashdam.engine.app;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.FollowedStores;
 import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.StateDirectory;
@@ -134,6 +133,6 @@ final class AppStores implements StoreOpener {
     }
 
     private TopicPartition changelog(TaskId task, String store) {
-        return new TopicPartition(EngineConfig.changelogTopic(config.applicationId(), store), task.partition());
+        return databases.changelog(task, store);
     }
 }

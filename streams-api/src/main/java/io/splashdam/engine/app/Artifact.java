@@ -1,6 +1,6 @@
 package io.splashdam.engine.app;
 
-import io.splashdam.streams.KeyValue;
+import io.splashdam.engine.topology.Relocation;
 import io.splashdam.streams.errors.StreamsException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +14,7 @@ import java.util.Properties;
  */
 public final class Artifact {
     /** True if the API has been relocated to the package names of Kafka Streams. */
-    public static final boolean IS_RELOCATED = KeyValue.class.getName().startsWith("org.");
+    public static final boolean IS_RELOCATED = Relocation.IS_RELOCATED;
 
     /** The default of {@code commit.interval.ms} for exactly-once processing. */
     public static final long EXACTLY_ONCE_COMMIT_INTERVAL_MS = 100;

@@ -39,6 +39,7 @@ public final class StreamsSettings {
             "commit.idle.interval.ms",
             "statestore.cache.max.bytes",
             "commit.max.bytes",
+            "topology.optimization",
             "state.memory",
             "state.flush.interval.ms",
             "auto.offset.reset",
@@ -94,7 +95,6 @@ public final class StreamsSettings {
             "statestore.uncommitted.max.bytes",
             "task.assignor.class",
             "task.timeout.ms",
-            "topology.optimization",
             "upgrade.from");
 
     /** An unknown name is treated as a typing error if its edit distance to a known one is below this limit. */

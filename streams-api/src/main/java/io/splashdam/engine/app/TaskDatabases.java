@@ -1,7 +1,6 @@
 package io.splashdam.engine.app;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.serde.Codecs;
@@ -96,8 +95,12 @@ final class TaskDatabases {
 
     /** Returns how many offsets the changelog covers; compaction may have removed some of the records. */
     private long changelogRecords(TaskId task, StoreSpec store) {
-        TopicPartition changelog =
-                new TopicPartition(EngineConfig.changelogTopic(config.applicationId(), store.name()), task.partition());
+        TopicPartition changelog = changelog(task, store.name());
         return logClient.endOffset(changelog) - logClient.beginningOffset(changelog);
+    }
+
+    /** Returns the partition from which a store is restored. */
+    TopicPartition changelog(TaskId task, String store) {
+        return new TopicPartition(topology.changelogTopic(config.applicationId(), store), task.partition());
     }
 }

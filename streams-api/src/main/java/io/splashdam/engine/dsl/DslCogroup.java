@@ -162,7 +162,7 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
     Serde<K> keySerde(Materialized<K, A, ?> materialized) {
         Serde<K> serde = materialized.keySerde();
         for (DslGroupedStream<K, ?> grouped : streams.keySet()) {
-            serde = serde != null ? serde : grouped.keySerde();
+            serde = serde != null ? serde : graph.inherited(grouped.keySerde());
         }
         return serde;
     }

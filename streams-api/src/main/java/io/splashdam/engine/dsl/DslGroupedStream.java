@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link KGroupedStream} by adding nodes to the graph. Owned by the thread that builds the topology. */
@@ -50,6 +49,7 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     private final @Nullable Serde<K> keySerde;
     private final @Nullable Serde<V> valueSerde;
     private final boolean isRepartitioned;
+    private @Nullable RepartitionNodes repartitioned;
 
     DslGroupedStream(
             Graph graph,
@@ -68,12 +68,12 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
 
     @Override
     public KTable<K, Long> count() {
-        return count(Materialized.with(null, null));
+        return counted(null, Materialized.with(null, null));
     }
 
     @Override
     public KTable<K, Long> count(Named named) {
-        return count(named, Materialized.with(null, null));
+        return counted(given(named), Materialized.with(null, null));
     }
 
     @Override
@@ -84,23 +84,26 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     @Override
     public KTable<K, Long> count(Named operator, Materialized<K, Long, ?> materialized) {
         Objects.requireNonNull(materialized, "materialized can't be null");
-        String store = graph.storeName(materialized.named(), AGGREGATE);
-        AggregateStore kept = new AggregateStore(store, keySerde(materialized), Serdes.Long(), materialized.isCached());
-        TableRequirements demand = new TableRequirements();
-        return table(
-                given(operator),
-                AGGREGATE,
-                kept,
-                materialized,
-                counting(kept, materialized, demand),
-                demand,
-                Serdes.Long());
+        if (materialized.named() == null) {
+            // Kafka Streams uses up a number here, which the names of later stores depend on.
+            graph.newName(AGGREGATE);
+        }
+        return counted(given(operator), materialized);
     }
 
-    /** Versions are not counted in place. */
+    private KTable<K, Long> counted(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
+        String store = graph.storeName(materialized.named(), AGGREGATE);
+        Serde<Long> counts = MaterializedStores.countSerde(materialized);
+        AggregateStore kept = new AggregateStore(store, keySerde(materialized), counts, materialized.isCached());
+        TableRequirements demand = new TableRequirements();
+        return table(operator, AGGREGATE, kept, materialized, counting(kept, materialized, demand), demand, counts);
+    }
+
+    /** Versions, and counts with a serde of the application, are not counted in place. */
     private static OperatorFactory counting(
             AggregateStore kept, Materialized<?, ?, ?> materialized, TableRequirements demand) {
         return materialized.shape().kind() == StoreShape.Kind.VERSIONED
+                        || !MaterializedStores.isStandardLong(kept.valueSerde())
                 ? Aggregate.of(kept, demand, () -> 0L, (key, value, count) -> count == null ? 1L : (Long) count + 1)
                 : Count.of(kept, demand);
     }
@@ -175,9 +178,18 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
 
     /** The node behind which a store of that name is filled: behind a repartitioning, if keys are new. */
     String parent(String store, @Nullable Serde<?> keys) {
-        return isRepartitioned
-                ? graph.repartition(named != null ? named.name() : store, named != null, node, keys, valueSerde)
-                : node;
+        if (!isRepartitioned) {
+            return node;
+        }
+        RepartitionNodes names = graph.repartitionNames(named != null ? named.name() : store);
+        if (repartitioned == null || named == null) {
+            repartitioned = graph.requireRepartition(
+                    names, node, keySerde != null ? keySerde : graph.inherited(keys), valueSerde);
+        } else {
+            // Kafka Streams orders a shared repartitioning by its last use, which determines the ids of tasks.
+            graph.builder().edit().moveToEnd(repartitioned.names());
+        }
+        return repartitioned.source();
     }
 
     @Override

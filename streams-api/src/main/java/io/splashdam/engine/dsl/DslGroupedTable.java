@@ -33,7 +33,8 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
     private final Graph graph;
     private final String node;
     private final Grouped<K, V> grouped;
-    private @Nullable String sharedSource;
+    /** The sink and the source of a repartitioning that the application has named. Empty until it is used. */
+    private List<String> shared = List.of();
 
     DslGroupedTable(Graph graph, String node, Grouped<K, V> grouped) {
         this.graph = graph;
@@ -189,14 +190,16 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
 
     /** Answers the source behind; a repartitioning that the user has named is made once. */
     private String repartition(String sink, String source, String store) {
-        if (sharedSource != null) {
-            return sharedSource;
+        if (!shared.isEmpty()) {
+            // Kafka Streams orders a shared repartitioning by its last use, which determines the ids of tasks.
+            graph.builder().edit().moveToEnd(shared);
+            return shared.get(1);
         }
         String topic = (grouped.named() != null ? grouped.named().name() : store) + Graph.REPARTITION_SUFFIX;
         graph.builder().addRepartition(new Repartition(topic, 0, true));
         graph.add(new SinkNode(sink, List.of(node), topic, grouped.keySerde(), grouped.valueSerde()));
         graph.add(new SourceNode(source, List.of(topic), grouped.keySerde(), grouped.valueSerde(), null));
-        sharedSource = grouped.named() != null ? source : null;
+        shared = grouped.named() != null ? List.of(sink, source) : List.of();
         return source;
     }
 }

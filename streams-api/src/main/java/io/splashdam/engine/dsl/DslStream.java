@@ -103,6 +103,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var select = (KeyValueMapper<@Nullable Object, @Nullable Object, @Nullable Object>)
                 (KeyValueMapper<?, ?, ?>) selector;
         String name = add(named, "KSTREAM-KEY-SELECT-", SelectKey.of(select::apply));
+        graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, newKeySerde, valueSerde, true);
     }
 
@@ -119,6 +120,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) mapper;
         String name =
                 add(given(named), "KSTREAM-MAP-", FlatMap.of((key, value) -> List.of(entry(map.apply(key, value)))));
+        graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, null, null, true);
     }
 
@@ -132,6 +134,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapper<@Nullable Object, @Nullable Object>) (ValueMapper<?, ?>) mapper;
         String name = add(given(named), "KSTREAM-MAPVALUES-", MapValues.of((key, value) -> map.apply(value), false));
+        graph.merger().addValueChange(name);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
@@ -146,6 +149,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var map = (ValueMapperWithKey<@Nullable Object, @Nullable Object, @Nullable Object>)
                 (ValueMapperWithKey<?, ?, ?>) mapper;
         String name = add(given(named), "KSTREAM-MAPVALUES-", MapValues.of(map::apply, true));
+        graph.merger().addValueChange(name);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
@@ -164,6 +168,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var ask = (AsyncMapper<@Nullable Object, @Nullable Object, Object>) (AsyncMapper<?, ?, ?>) mapper;
         String name = add(given(named), "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, keySerde));
+        graph.merger().addValueChange(name);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
@@ -183,6 +188,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, Iterable<KeyValue<?, ?>>>)
                 (KeyValueMapper<?, ?, ?>) mapper;
         String name = add(given(named), "KSTREAM-FLATMAP-", FlatMap.of((key, value) -> entries(map.apply(key, value))));
+        graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, null, null, true);
     }
 
@@ -208,6 +214,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var map = (ValueMapper<@Nullable Object, Iterable<? extends @Nullable Object>>) (ValueMapper<?, ?>) mapper;
         String name =
                 add(given(named), "KSTREAM-FLATMAPVALUES-", FlatMapValues.of((key, value) -> map.apply(value), false));
+        graph.merger().addValueChange(name);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
@@ -224,6 +231,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var map = (ValueMapperWithKey<@Nullable Object, @Nullable Object, Iterable<? extends @Nullable Object>>)
                 (ValueMapperWithKey<?, ?, ?>) mapper;
         String name = add(given(named), "KSTREAM-FLATMAPVALUES-", FlatMapValues.of(map::apply, true));
+        graph.merger().addValueChange(name);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
@@ -263,11 +271,12 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         String name = graph.name(given(named), "KSTREAM-MERGE-");
         List<String> parents = node.equals(that.node) ? List.of(node) : List.of(node, that.node);
         graph.add(new ProcessorNode(name, parents, PassThrough.factory(), List.of()));
+        graph.merger().addMerge(name);
         return new DslStream<>(
                 graph,
                 name,
-                Codecs.isSame(keySerde, that.keySerde) ? keySerde : null,
-                Codecs.isSame(valueSerde, that.valueSerde) ? valueSerde : null,
+                Codecs.isSame(keySerde, that.keySerde) ? graph.inherited(keySerde) : null,
+                Codecs.isSame(valueSerde, that.valueSerde) ? graph.inherited(valueSerde) : null,
                 hasNewKeys || that.hasNewKeys);
     }
 
@@ -307,14 +316,14 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         String name = named != null ? named.name() : graph.newName("KSTREAM-REPARTITION-");
         return new DslStream<>(
                 graph,
-                graph.repartition(
-                        name,
-                        false,
-                        node,
-                        keys,
-                        values,
-                        repartitioned.partitions(),
-                        UserChoices.partitions(repartitioned.partitioner())),
+                graph.addRepartition(
+                                graph.repartitionNames(name),
+                                node,
+                                repartitioned.keySerde() != null ? keys : graph.inherited(keys),
+                                values,
+                                repartitioned.partitions(),
+                                UserChoices.partitions(repartitioned.partitioner()))
+                        .source(),
                 keys,
                 values,
                 false);
@@ -382,14 +391,17 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Serde<V> values = materialized.valueSerde() != null ? materialized.valueSerde() : valueSerde;
         String name = graph.name(given(named), "KSTREAM-TOTABLE-");
         String store = graph.storeName(materialized.named(), "KSTREAM-TOTABLE-");
-        String parent = hasNewKeys ? graph.repartition(name, false, node, keys, values) : node;
+        String parent = hasNewKeys
+                ? graph.requireRepartition(graph.repartitionNames(name), node, keys, values)
+                        .source()
+                : node;
         return graph.sourceTable(
                 name, parent, StoredTable.of(store, materialized, keys, values), materialized, keys, values);
     }
 
     @Override
     public <R> KGroupedStream<R, V> groupBy(KeyValueMapper<? super K, ? super V, ? extends R> selector) {
-        return groupBy(selector, Grouped.with(null, null));
+        return groupBy(selector, Grouped.with(null, valueSerde));
     }
 
     @Override
@@ -402,7 +414,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public KGroupedStream<K, V> groupByKey() {
-        return groupByKey(Grouped.with(null, null));
+        return groupByKey(Grouped.with(keySerde, valueSerde));
     }
 
     @Override
@@ -412,8 +424,8 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
                 graph,
                 node,
                 grouped.named(),
-                grouped.keySerde() != null ? grouped.keySerde() : keySerde,
-                grouped.valueSerde() != null ? grouped.valueSerde() : valueSerde,
+                grouped.keySerde() != null ? grouped.keySerde() : graph.inherited(keySerde),
+                grouped.valueSerde() != null ? grouped.valueSerde() : graph.inherited(valueSerde),
                 hasNewKeys);
     }
 

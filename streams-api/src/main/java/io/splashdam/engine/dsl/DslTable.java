@@ -350,8 +350,13 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
                     + " is none; use untilTimeLimit, or suppress directly behind the windowed aggregation");
         }
         if (origin.isVersioned()) {
-            throw new TopologyException("suppress() is only supported for tables without versions, but " + node
-                    + " has them, or inherits them; leave suppress out, or the versioned store");
+            String reason = "suppress() is only supported for tables without versions, but " + node
+                    + " has them, or inherits them; leave suppress out, or the versioned store";
+            if (store != null) {
+                throw new TopologyException(reason);
+            }
+            // Kafka Streams finds inherited versions in build().
+            graph.builder().reject(reason);
         }
         origin.sendOldValues(true);
         Suppression.Limits buffer = how.buffer();

@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,15 +55,15 @@ abstract class DslWindowed<K, V, W extends WindowCut> {
 
     public KTable<Windowed<K>, Long> count(Named operator, Materialized<K, Long, ?> materialized) {
         Objects.requireNonNull(materialized, "materialized can't be null");
-        if (materialized.named() == null) {
-            // Kafka Streams uses up a number here.
+        if (materialized.named() == null && !(windows instanceof WindowCut.Sliding)) {
+            // Kafka Streams uses up a number here, except for sliding windows.
             grouped.graph().newName(AGGREGATE);
         }
         return counted(given(operator), materialized);
     }
 
     private KTable<Windowed<K>, Long> counted(@Nullable Named operator, Materialized<K, Long, ?> materialized) {
-        return table(operator, AGGREGATE, materialized, Serdes.Long(), windows::count);
+        return table(operator, AGGREGATE, materialized, MaterializedStores.countSerde(materialized), windows::count);
     }
 
     public KTable<Windowed<K>, V> reduce(Reducer<V> reducer) {

@@ -128,7 +128,7 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 resolve,
                 StoredTable.of(store, materialized, keys, materialized.valueSerde()),
                 materialized,
-                keys,
+                left.keySerde() != null ? left.keySerde() : graph.inherited(keys),
                 materialized.valueSerde());
     }
 }

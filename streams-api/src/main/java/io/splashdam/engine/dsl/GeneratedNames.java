@@ -22,8 +22,9 @@ public final class GeneratedNames {
      * @throws TopologyException if a name is generated; the message lists all such names
      */
     public static void expectNone(TopologyGraph graph) {
-        Stream<String> changelogs =
-                graph.stores().values().stream().filter(StoreSpec::isLogged).map(store -> store.name() + "-changelog");
+        Stream<String> changelogs = graph.stores().values().stream()
+                .filter(StoreSpec::hasOwnChangelog)
+                .map(store -> store.name() + "-changelog");
         String found = line("changelog topic(s)", changelogs)
                 + line("state store(s)", graph.stores().keySet().stream())
                 + line("repartition topic(s)", graph.repartitions().keySet().stream());

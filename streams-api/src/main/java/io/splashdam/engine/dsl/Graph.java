@@ -9,8 +9,10 @@ import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
 import io.splashdam.engine.processor.ProcessorWrapping;
 import io.splashdam.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.engine.topology.EditableGraph;
 import io.splashdam.engine.topology.OperatorSpec;
 import io.splashdam.engine.topology.ProcessorNode;
+import io.splashdam.engine.topology.Relocation;
 import io.splashdam.engine.topology.Repartition;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SourceNode;
@@ -19,6 +21,7 @@ import io.splashdam.engine.topology.TopologyBuilder;
 import io.splashdam.engine.topology.TopologyNode;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
@@ -27,6 +30,7 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.processor.api.ProcessorWrapper;
 import io.splashdam.streams.state.StoreBuilder;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,18 +48,22 @@ import org.jspecify.annotations.Nullable;
 public final class Graph {
     static final String REPARTITION_SUFFIX = "-repartition";
 
-    private static final Pattern GENERATED = Pattern.compile("K(STREAM|TABLE).*-[0-9]{10}-repartition");
+    private static final Pattern GENERATED = Pattern.compile("KSTREAM.*-[0-9]{10}");
 
     private final TopologyBuilder builder = new TopologyBuilder();
     private final ProcessorWrapping wrapping;
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
     private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
-    private final Map<String, String> sourceOfRepartition = new HashMap<>();
+
     private final Map<String, BuiltInStoreBuilder<?>> added = new HashMap<>();
 
     /** The nodes before a left or outer join. Stream threads read it when they create tasks. */
     private final Set<String> beforeLeftJoins = ConcurrentHashMap.newKeySet();
 
+    private final List<String> leftJoins = new ArrayList<>();
+    private final RepartitionMerger merger = new RepartitionMerger(this);
+    private final List<Runnable> selfJoinRewrites = new ArrayList<>();
+    private final Map<String, String> topicsOfTables = new HashMap<>();
     private int index;
 
     /** Creates an empty graph. {@code wrapper} is null if processors are not wrapped. */
@@ -231,59 +239,95 @@ public final class Graph {
                 this, name, keySerde, valueSerde, isNamed ? table.kept().name() : null, origin);
     }
 
-    /**
-     * Leads records with new keys to the tasks that own them; answers the source behind.
-     *
-     * @param isShared true: a repartitioning of this name may exist, and is used again
-     */
-    String repartition(
-            String prefix,
-            boolean isShared,
-            String parent,
-            @Nullable Serde<?> keySerde,
-            @Nullable Serde<?> valueSerde) {
-        return repartition(prefix, isShared, parent, keySerde, valueSerde, 0, null);
+    /** Returns the names of a repartitioning. Three numbers are used up even if the names are derived from the topic. */
+    RepartitionNodes repartitionNames(String prefix) {
+        String topic = prefix.endsWith(REPARTITION_SUFFIX) ? prefix : prefix + REPARTITION_SUFFIX;
+        String sink = newName("KSTREAM-SINK-");
+        String filter = newName("KSTREAM-FILTER-");
+        String source = newName("KSTREAM-SOURCE-");
+        return GENERATED.matcher(prefix).matches()
+                ? new RepartitionNodes(topic, filter, sink, source)
+                : new RepartitionNodes(topic, topic + "-filter", topic + "-sink", topic + "-source");
     }
 
-    /** The same with a number of partitions; 0: as many as what leads into it. */
-    String repartition(
-            String prefix,
-            boolean isShared,
+    /** Adds a repartitioning that an operator requires, and that an optimization may replace. */
+    RepartitionNodes requireRepartition(
+            RepartitionNodes names, String parent, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        return merger.addCandidate(names, parent, keySerde, valueSerde);
+    }
+
+    /**
+     * Adds the nodes that send records to the tasks that own their keys.
+     *
+     * @param partitions 0 for as many as the input has
+     */
+    RepartitionNodes addRepartition(
+            RepartitionNodes names,
             String parent,
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde,
             int partitions,
             @Nullable RowPartitioner partitioner) {
-        String topic = prefix.endsWith(REPARTITION_SUFFIX) ? prefix : prefix + REPARTITION_SUFFIX;
-        String present = sourceOfRepartition.get(topic);
-
-        String sink =
-                newName("KSTREAM-SINK-"); // the numbers are used up even where names are given: Kafka Streams does so
-        String filter = newName("KSTREAM-FILTER-");
-        String source = newName("KSTREAM-SOURCE-");
-        if (present != null && isShared) {
-            return present;
-        }
-        if (!GENERATED.matcher(topic).matches()) {
-            sink = topic + "-sink";
-            filter = topic + "-filter";
-            source = topic + "-source";
-        }
-        builder.addRepartition(new Repartition(topic, partitions, false));
-        String filterName = filter;
+        builder.addRepartition(new Repartition(names.topic(), partitions, false));
         OperatorFactory byNeed = OperatorFactory.withoutUserCode(
-                context -> (beforeLeftJoins.contains(filterName) ? PassThrough.factory() : DropNullKeys.factory())
+                context -> (beforeLeftJoins.contains(names.filter()) ? PassThrough.factory() : DropNullKeys.factory())
                         .create(context));
-        wrapping.declare(filter, "KSTREAM-FILTER-");
-        addProcessor(filter, parent, byNeed);
-        builder.add(new SinkNode(sink, List.of(filter), topic, keySerde, valueSerde, partitioner, null));
-        builder.add(new SourceNode(source, List.of(topic), keySerde, valueSerde, null));
-        sourceOfRepartition.put(topic, source);
-        return source;
+        wrapping.declare(names.filter(), "KSTREAM-FILTER-");
+        addProcessor(names.filter(), parent, byNeed);
+        builder.add(new SinkNode(
+                names.sink(), List.of(names.filter()), names.topic(), keySerde, valueSerde, partitioner, null));
+        builder.add(new SourceNode(names.source(), List.of(names.topic()), keySerde, valueSerde, null));
+        return names;
     }
 
     /** Keeps records without a key in all repartitionings before a left or outer join, which joins them (KIP-962). */
     void keepNullKeysBefore(String join) {
-        beforeLeftJoins.addAll(builder.upstreamOf(join));
+        leftJoins.add(join);
+    }
+
+    RepartitionMerger merger() {
+        return merger;
+    }
+
+    /** Notes that a store, if it is added, has the last value of each key of an input topic. */
+    public void addTopicOfTable(String store, String topic) {
+        topicsOfTables.put(store, topic);
+    }
+
+    /** Adds what {@code single.store.self.join} does for one join. */
+    void addSelfJoinRewrite(Runnable rewrite) {
+        selfJoinRewrites.add(rewrite);
+    }
+
+    /**
+     * Returns the serde of an input where Kafka Streams uses the default serde instead. The relocated artifact must
+     * write the same bytes, and therefore gets null.
+     */
+    <T> @Nullable Serde<T> inherited(@Nullable Serde<T> serde) {
+        return Relocation.IS_RELOCATED ? null : serde;
+    }
+
+    /**
+     * Completes the topology.
+     *
+     * @param optimizations values of {@code topology.optimization}, without {@code all} and {@code none}
+     * @throws TopologyException if the topology is invalid
+     */
+    public void complete(Set<String> optimizations) {
+        builder.throwDeferred();
+        if (optimizations.contains(StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS)) {
+            topicsOfTables.forEach(builder::restoreFromSource);
+        }
+        if (optimizations.contains(StreamsConfig.MERGE_REPARTITION_TOPICS)) {
+            merger.apply();
+        }
+        merger.restoreNames();
+        if (optimizations.contains(StreamsConfig.SINGLE_STORE_SELF_JOIN)) {
+            selfJoinRewrites.forEach(Runnable::run);
+            selfJoinRewrites.clear();
+        }
+        EditableGraph nodes = builder.edit();
+        nodes.sort();
+        leftJoins.forEach(join -> beforeLeftJoins.addAll(nodes.withAncestors(join)));
     }
 }

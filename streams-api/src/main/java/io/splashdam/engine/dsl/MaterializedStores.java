@@ -1,10 +1,14 @@
 package io.splashdam.engine.dsl;
 
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Materialized;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
 
 /** Derives the specification of a store from a {@link Materialized}. */
 public final class MaterializedStores {
@@ -39,5 +43,16 @@ public final class MaterializedStores {
                             + ". Got retention=[" + retention.toMillis() + "], needed=[" + neededMs + "]");
         }
         return retention.toMillis();
+    }
+
+    /** Returns the serde of a store of counts. */
+    static Serde<Long> countSerde(Materialized<?, Long, ?> how) {
+        Serde<Long> chosen = how.valueSerde();
+        return chosen != null ? chosen : Serdes.Long();
+    }
+
+    /** Returns true if counts are stored as eight bytes, so that they can be incremented without a serde. */
+    static boolean isStandardLong(@Nullable Serde<?> serde) {
+        return Codecs.isSame(serde, Serdes.Long());
     }
 }

@@ -3,8 +3,10 @@ package io.splashdam.engine.dsl;
 import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.join.JoinBuffer;
+import io.splashdam.engine.operator.join.SelfJoin;
 import io.splashdam.engine.operator.join.StreamStreamJoin;
 import io.splashdam.engine.stores.BuiltInSuppliers;
+import io.splashdam.engine.topology.EditableGraph;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.StoreSerdes;
@@ -17,7 +19,9 @@ import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -69,19 +73,19 @@ final class StreamStreamJoins<K, V1, V2, R> {
         String leftSuffix = isRightOuter ? "-outer-this-join" : "-this-join";
         String rightSuffix = isLeftOuter ? "-outer-other-join" : "-other-join";
         String merge = graph.name(how.named(), "-merge", "KSTREAM-MERGE-");
-        Serde<K> keys = how.keySerde() != null ? how.keySerde() : leftSerdes.key();
+        Serde<K> keys = how.keySerde() != null ? how.keySerde() : graph.inherited(leftSerdes.key());
         JoinBuffer.Side leftSide = side(
                 how.thisStoreSupplier(),
                 leftGenerated,
                 leftSuffix,
                 keys,
-                how.valueSerde() != null ? how.valueSerde() : leftSerdes.value());
+                how.valueSerde() != null ? how.valueSerde() : graph.inherited(leftSerdes.value()));
         JoinBuffer.Side rightSide = side(
                 how.otherStoreSupplier(),
                 rightGenerated,
                 rightSuffix,
                 keys,
-                how.otherValueSerde() != null ? how.otherValueSerde() : rightSerdes.value());
+                how.otherValueSerde() != null ? how.otherValueSerde() : graph.inherited(rightSerdes.value()));
         String waiting = (isLeftOuter || isRightOuter) && windows.waitsForMatches()
                 ? addWaiting(leftGenerated, keys, leftSide)
                 : null;
@@ -114,7 +118,29 @@ final class StreamStreamJoins<K, V1, V2, R> {
         if (isLeftOuter || isRightOuter) {
             graph.keepNullKeysBefore(merge);
         }
+        if (how.lateTopic() == null) {
+            graph.addSelfJoinRewrite(() -> useOneStore(
+                    List.of(leftBuffer, rightBuffer, joinThis, joinOther, merge),
+                    leftSide,
+                    Arrays.asList(rightSide.store(), waiting)));
+        }
         return merge;
+    }
+
+    /**
+     * Replaces the nodes by a {@link SelfJoin} if both sides have the same parent.
+     *
+     * @param names the left buffer, the three nodes that become unnecessary, beginning with the right buffer, and the
+     *     merge
+     */
+    private void useOneStore(List<String> names, JoinBuffer.Side side, List<@Nullable String> otherStores) {
+        EditableGraph nodes = graph.builder().edit();
+        if (nodes.upstream(names.get(0)).equals(nodes.upstream(names.get(1)))) {
+            names.subList(1, 4).forEach(nodes::remove);
+            otherStores.stream().filter(Objects::nonNull).forEach(graph.builder()::removeStore);
+            nodes.replace(new ProcessorNode(
+                    names.get(4), List.of(names.get(0)), SelfJoin.of(side, windows, joiner), List.of(side.store())));
+        }
     }
 
     private void addLate(String buffer, JoinBuffer.Side side) {

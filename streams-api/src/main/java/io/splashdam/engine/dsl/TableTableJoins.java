@@ -53,16 +53,9 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
         kept.requireStore();
         StoredTable table = StoredTable.of(store, materialized, keys, values);
         TableOrigin origin = TableOrigin.stored(table.kept(), table.shape(), kept);
-        addMerge(
-                merge,
-                joinThis,
-                joinOther,
-                origin.isVersioned()
-                        ? TableSource.ofVersionedChanges(table.kept(), kept)
-                        : TableSource.of(table.kept(), kept));
+        addMerge(merge, joinThis, joinOther, TableSource.ofChanges(table.kept(), kept));
         table.addTo(graph, merge);
-        return new DslTable<>(
-                graph, merge, keys, values, store, origin.isVersioned() ? origin.askingToo(joined) : origin);
+        return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
     }
 
     private void addSide(String name, String parent, TableView other, boolean isLeft, TableRequirements demand) {

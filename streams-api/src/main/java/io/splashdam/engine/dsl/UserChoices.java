@@ -103,8 +103,8 @@ public final class UserChoices {
             }
 
             @Override
-            public String description() {
-                return extractor.toString();
+            public TopicNameExtractor<?, ?> given() {
+                return extractor;
             }
         };
     }

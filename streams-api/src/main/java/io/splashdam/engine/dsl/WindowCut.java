@@ -125,7 +125,8 @@ sealed interface WindowCut {
 
         @Override
         public OperatorFactory count(AggregateStore store, WindowedChanges changes) {
-            return windows instanceof TimeWindows || windows instanceof UnlimitedWindows
+            boolean isBuiltIn = windows instanceof TimeWindows || windows instanceof UnlimitedWindows;
+            return isBuiltIn && MaterializedStores.isStandardLong(store.valueSerde())
                     ? WindowCount.of(store, windows, changes)
                     : ByStart.super.count(store, changes);
         }

@@ -2,6 +2,7 @@ package io.splashdam.engine.dsl;
 
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
@@ -16,6 +17,7 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
     final @Nullable Serde<K> keySerde;
     final @Nullable Serde<V> valueSerde;
     final boolean hasNewKeys;
+    private @Nullable RepartitionNodes repartitioned;
 
     WithStreamJoins(
             Graph graph, String node, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, boolean hasNewKeys) {
@@ -135,28 +137,31 @@ abstract class WithStreamJoins<K, V> implements KStream<K, V> {
         Objects.requireNonNull(how, "streamJoined cannot be null");
         StreamStreamJoins<K, V, O, R> join =
                 new StreamStreamJoins<>(graph, windows, how, isLeftOuter, isRightOuter, joiner);
-        String left = hasNewKeys
-                ? graph.repartition(
-                        how.named() != null ? how.named().name() + "-left" : node,
-                        how.named() == null,
-                        node,
-                        how.keySerde() != null ? how.keySerde() : keySerde,
-                        how.valueSerde() != null ? how.valueSerde() : valueSerde)
-                : node;
-        String right = other.hasNewKeys
-                ? graph.repartition(
-                        how.named() != null ? how.named().name() + "-right" : other.node,
-                        how.named() == null,
-                        other.node,
-                        how.keySerde() != null ? how.keySerde() : other.keySerde,
-                        how.otherValueSerde() != null ? how.otherValueSerde() : other.valueSerde)
-                : other.node;
+        String left = keyedForJoin(how.named(), "-left", how.keySerde(), how.valueSerde());
+        String right = other.keyedForJoin(how.named(), "-right", how.keySerde(), how.otherValueSerde());
         String merge = join.add(
                 left,
                 right,
                 new StreamStreamJoins.StreamSerdes<>(keySerde, valueSerde),
                 new StreamStreamJoins.StreamSerdes<>(other.keySerde, other.valueSerde));
-        return new DslStream<>(graph, merge, how.keySerde() != null ? how.keySerde() : keySerde, null, false);
+        return new DslStream<>(
+                graph, merge, how.keySerde() != null ? how.keySerde() : graph.inherited(keySerde), null, false);
+    }
+
+    /**
+     * Returns the node that has the records of this stream in the partitions of their keys. A join without a name uses
+     * the repartitioning of the previous join.
+     */
+    String keyedForJoin(@Nullable Named join, String suffix, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
+        if (!hasNewKeys) {
+            return node;
+        }
+        RepartitionNodes names = graph.repartitionNames(join != null ? join.name() + suffix : node);
+        if (repartitioned == null || join != null) {
+            repartitioned = graph.requireRepartition(
+                    names, node, keys != null ? keys : keySerde, values != null ? values : valueSerde);
+        }
+        return repartitioned.source();
     }
 
     static <K, V, O, R> ValueJoinerWithKey<K, V, O, R> withKey(ValueJoiner<? super V, ? super O, ? extends R> joiner) {

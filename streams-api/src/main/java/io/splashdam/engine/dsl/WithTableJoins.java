@@ -88,14 +88,7 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
         var join = (ValueJoinerWithKey<@Nullable Object, @Nullable Object, @Nullable Object, @Nullable Object>)
                 (ValueJoinerWithKey<?, ?, ?, ?>) joiner;
         Serde<K> keys = how.keySerde() != null ? how.keySerde() : keySerde;
-        String parent = hasNewKeys
-                ? graph.repartition(
-                        how.named() != null ? how.named().name() : node,
-                        how.named() == null,
-                        node,
-                        keys,
-                        how.valueSerde() != null ? how.valueSerde() : valueSerde)
-                : node;
+        String parent = keyedForJoin(how.named(), "", how.keySerde(), how.valueSerde());
         String name = graph.name(how.named(), isLeft ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
         TableView view = table.origin().view();
         OperatorFactory operator = StreamTableJoin.of(view, isLeft, join::apply);
@@ -112,7 +105,7 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
                             new StoreSpec(buffer, ValueLayout.PLAIN, true),
                             new StoreSerdes(held.keySerde(), held.valueSerde()));
             operator = GraceBuffer.of(held, operator);
-            stores.add(buffer);
+            stores.add(0, buffer);
         }
         graph.add(new ProcessorNode(name, List.of(parent), operator, stores));
         graph.builder().join(name, parent, table.node());

@@ -97,6 +97,11 @@ final class KafkaChangelog implements ChangelogReader {
 
     @Override
     public long read(long fromOffset, RecordReceiver sink) {
+        return read(fromOffset, Long.MAX_VALUE, sink);
+    }
+
+    @Override
+    public long read(long fromOffset, long toOffset, RecordReceiver sink) {
         try {
             if (consumer.position(partition) != fromOffset) {
                 consumer.seek(partition, fromOffset);
@@ -104,11 +109,15 @@ final class KafkaChangelog implements ChangelogReader {
             long deadlineMs = clock.millis() + settings.timeoutMs();
             while (true) {
                 ConsumerRecords<Object, Object> records = consumer.poll(POLL);
-                records.records(partition).forEach(record -> forward(record, sink));
+                for (ConsumerRecord<Object, Object> record : records.records(partition)) {
+                    if (record.offset() < toOffset) {
+                        forward(record, sink);
+                    }
+                }
                 // The position also advances past transaction markers and aborted records.
                 long position = consumer.position(partition);
                 if (position > fromOffset) {
-                    return position;
+                    return Math.min(position, toOffset);
                 }
                 if (clock.millis() > deadlineMs) {
                     throw KafkaFailure.timeout(settings, "reading changelog " + partition + " at " + fromOffset, null);

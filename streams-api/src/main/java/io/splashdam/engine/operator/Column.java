@@ -213,19 +213,34 @@ public final class Column {
         return serde != null && serde.usesHeaders();
     }
 
-    /** Deserializes a row with its headers. The row becomes null if the serde returns null. */
-    void deserialize(int row, Headers headers) {
+    /**
+     * Deserializes a row with its headers. The row becomes null if the serde returns null.
+     *
+     * @param isNullPassed true if the serde is also called for null, for which it may return an object
+     */
+    void deserialize(int row, Headers headers, boolean isNullPassed) {
         Codec<?> codec = serde;
         if (codec == null) {
             return;
         }
         codec.setHeaders(headers);
         try {
-            if (get(row) == null) {
+            if (isNullPassed && length[row] == NULL) {
+                readNull(codec, row);
+            } else if (get(row) == null) {
                 length[row] = NULL;
             }
         } finally {
             codec.setHeaders(null);
+        }
+    }
+
+    private void readNull(Codec<?> with, int row) {
+        try {
+            objects[row] = with.deserializeNull();
+            length[row] = objects[row] == null ? NULL : OBJECT;
+        } catch (RuntimeException e) {
+            throw new UnreadableRecord(with, 0, e);
         }
     }
 }

@@ -39,6 +39,9 @@ public final class RecordBatch {
     /** The rows of a versioned table's changes that are older than the latest version of their keys. */
     private final BitSet superseded = new BitSet();
 
+    /** The rows that have been deserialized with their headers. */
+    private final BitSet deserialized = new BitSet();
+
     private int count;
     private int currentRow;
 
@@ -145,6 +148,7 @@ public final class RecordBatch {
         origins = ownOrigins;
         headers = ownHeaders;
         superseded.clear();
+        deserialized.clear();
         count = 0;
         currentRow = 0;
     }
@@ -310,14 +314,18 @@ public final class RecordBatch {
             return;
         }
         Headers changed = new RecordHeaders(headers(row));
-        keys.deserialize(row, changed);
+        // Null may be the result of an earlier call, and in a change it means that the value is absent.
+        boolean isFirst = !deserialized.get(row);
+
+        keys.deserialize(row, changed, isFirst);
         if (hasValues) {
-            values.deserialize(row, changed);
+            values.deserialize(row, changed, isFirst && oldValues == null);
             if (oldValues != null) {
                 // A deserializer may have removed the headers that it has read.
-                oldValues.deserialize(row, new RecordHeaders(headers(row)));
+                oldValues.deserialize(row, new RecordHeaders(headers(row)), false);
             }
         }
+        deserialized.set(row);
         List<Header> result = List.of(changed.toArray());
         if (row >= headers.length && !result.isEmpty()) {
             ownHeaders = Arrays.copyOf(headers, Math.max(count, ownTimestampsMs.length));

@@ -2,6 +2,8 @@ package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.task.Task;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ final class CommitCycle {
     private List<Task> tasks = List.of();
     private Runnable drainLocalPartitions = () -> {};
     private int flushStages;
+    private Map<TopicPartition, Long> pendingOffsets = Map.of();
     private OutputTransaction.@Nullable PendingCommit pending;
 
     CommitCycle(
@@ -99,6 +102,7 @@ final class CommitCycle {
         if (!ofOffsets.isEmpty()) {
             transaction.offsetMetadata(ofOffsets);
         }
+        pendingOffsets = Map.copyOf(nextOffsets);
         pending = transaction.beginCommit(onCompletion);
         for (Task task : tasks) {
             task.onCommitBegun();
@@ -142,6 +146,18 @@ final class CommitCycle {
                     new TopicPartition(changelogTopic.apply(store), task.id().partition()));
             if (next != null) {
                 positions.put(store, next);
+            }
+        }
+        StateStores stores = task.stores();
+        if (stores != null) {
+            for (KeyValueStore store : stores.all()) {
+                String input = store.spec().sourceTopic();
+                Long next = input == null
+                        ? null
+                        : pendingOffsets.get(new TopicPartition(input, task.id().partition()));
+                if (next != null) {
+                    positions.put(store.name(), next);
+                }
             }
         }
         return positions;

@@ -198,7 +198,12 @@ public final class Engine implements AutoCloseable {
         try {
             if (opened != null) {
                 // Only this thread writes the field, so the increment need not be atomic.
-                unflushedChanges += taskStores.restore(part, partition, opened, taskRunner.nowMs());
+                unflushedChanges += taskStores.restore(
+                        part,
+                        partition,
+                        opened,
+                        taskRunner.nowMs(),
+                        () -> logClient.committedOffsets(config.applicationId()));
             }
             taskRunner.build(part, partition, opened);
         } catch (RuntimeException e) {

@@ -3,7 +3,9 @@ package io.splashdam.engine.runtime;
 import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.ExceptionHandlers;
+import java.util.Objects;
 
 /**
  * Holds the application settings that an engine needs.
@@ -93,6 +95,11 @@ public record EngineConfig(
     /** Returns the name of a store's changelog. */
     public String changelogTopic(String store) {
         return changelogTopic(applicationId, store);
+    }
+
+    /** Returns the topic from which a store is restored. */
+    public String changelogTopic(StoreSpec store) {
+        return Objects.requireNonNullElseGet(store.sourceTopic(), () -> changelogTopic(store.name()));
     }
 
     /** Returns the name of the changelog of a store in the given application. */

@@ -97,7 +97,7 @@ public final class FollowedStores {
         followed.stores.all().stream()
                 .filter(store -> store.spec().isLogged())
                 .forEach(store -> logged.put(
-                        new TopicPartition(config.changelogTopic(store.name()), task.partition()), store.name()));
+                        new TopicPartition(config.changelogTopic(store.spec()), task.partition()), store.name()));
         Map<String, Long> ends = new HashMap<>();
         logClient.logEndOffsets(logged.keySet()).forEach((changelog, end) -> ends.put(logged.get(changelog), end));
         followed.latestFirst = List.of(new Sample(last, ends), previous);

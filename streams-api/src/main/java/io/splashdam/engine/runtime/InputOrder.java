@@ -112,7 +112,7 @@ final class InputOrder {
     }
 
     private static void copy(Column from, int row, Column into) {
-        if (from.isNull(row)) {
+        if (from.length(row) < 0) {
             into.addNull();
         } else {
             into.addBytes(from.bytes(), from.at(row), from.length(row));

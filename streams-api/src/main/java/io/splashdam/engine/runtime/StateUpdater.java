@@ -4,6 +4,7 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
@@ -311,7 +312,8 @@ public final class StateUpdater implements AutoCloseable {
         Map<TaskId, List<TopicPartition>> changelogs = new HashMap<>();
         Set<TopicPartition> all = new HashSet<>();
         for (TaskId task : tasks) {
-            List<TopicPartition> of = TaskStores.logged(layout.part(task)).stream()
+            List<TopicPartition> of = layout.part(task).stores().stream()
+                    .filter(StoreSpec::hasOwnChangelog)
                     .map(store -> new TopicPartition(config.changelogTopic(store), task.partition()))
                     .toList();
             changelogs.put(task, of);
@@ -351,7 +353,7 @@ public final class StateUpdater implements AutoCloseable {
         long beginMs = clock.millis();
         long replayed = 0;
         if (stores != null) {
-            replayed = taskStores.restore(part, task.partition(), stores, clock.millis());
+            replayed = taskStores.restore(part, task.partition(), stores, clock.millis(), () -> committed);
             if (committed.isEmpty()) {
                 startOffsets.checkCommitted(layout.topics(), part, stores);
             }
@@ -399,14 +401,15 @@ public final class StateUpdater implements AutoCloseable {
             if (reader != null) {
                 reader.close();
             }
-            reader = logClient.changelog(config.changelogTopic(store), task.partition());
+            reader = taskStores.standbyReader(stores.store(store).spec(), task.partition());
             of.readers().put(store, reader);
         }
         if (stores.position(store) > reader.endOffset()) {
             // The markers of the task's last commit here may still be on their way. If the changelog has really lost
             // records,
             // the store is rebuilt.
-            TopicPartition changelog = new TopicPartition(config.changelogTopic(store), task.partition());
+            TopicPartition changelog =
+                    new TopicPartition(config.changelogTopic(stores.store(store).spec()), task.partition());
             if (stores.position(store)
                     <= logClient.logEndOffsets(Set.of(changelog)).getOrDefault(changelog, 0L)) {
                 return;

@@ -1,5 +1,6 @@
 package io.splashdam.engine.runtime;
 
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
@@ -10,6 +11,7 @@ import io.splashdam.streams.processor.TaskId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the stores of tasks and restores them from their changelogs. Owned by the thread that uses it. */
@@ -42,7 +44,7 @@ final class TaskStores {
 
     void createChangelogs(SubTopology part) {
         int tasks = taskPlan.partitions().getOrDefault(part.id(), 0);
-        part.stores().stream().filter(StoreSpec::isLogged).forEach(store -> {
+        part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> {
             String topic = config.changelogTopic(store.name());
             Map<String, String> topicConfig = new HashMap<>(store.shape().changelogConfig());
             // The restoration depends on this value, so the default of the log is not used.
@@ -70,12 +72,21 @@ final class TaskStores {
                         part.stores(), opener.open(new TaskId(part.id(), partition), part.stores()), cacheBytes);
     }
 
-    /** Replays the changelogs of all stores up to their ends. Returns the number of replayed changes. */
-    long restore(SubTopology part, int partition, StateStores opened, long nowMs) {
+    /**
+     * Replays the changelogs of all stores up to their ends. Returns the number of replayed changes.
+     *
+     * @param committed returns the offsets from which the task will read
+     */
+    long restore(
+            SubTopology part,
+            int partition,
+            StateStores opened,
+            long nowMs,
+            Supplier<Map<TopicPartition, Long>> committed) {
         TaskId task = new TaskId(part.id(), partition);
         long replayed = 0;
         for (String store : logged(part)) {
-            try (ChangelogReader changelog = logClient.changelog(config.changelogTopic(store), partition)) {
+            try (ChangelogReader changelog = reader(opened.store(store).spec(), partition, committed)) {
                 RestoreProgress progress = opener.onRestoreStart(task, store);
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
                 opener.onRestored(task, store, outcome);
@@ -83,6 +94,28 @@ final class TaskStores {
             }
         }
         return replayed;
+    }
+
+    /** Opens the changelog of a store for a standby task. */
+    ChangelogReader standbyReader(StoreSpec store, int partition) {
+        return reader(store, partition, this::latestOffsets);
+    }
+
+    private ChangelogReader reader(StoreSpec store, int partition, Supplier<Map<TopicPartition, Long>> committed) {
+        String topic = config.changelogTopic(store);
+        if (store.sourceTopic() == null) {
+            return logClient.changelog(topic, partition);
+        }
+        TopicPartition input = new TopicPartition(topic, partition);
+        long committedOffset = committed.get().getOrDefault(input, 0L);
+        return new SourceTopicReader(
+                logClient.changelog(topic, partition),
+                committedOffset,
+                () -> latestOffsets().getOrDefault(input, 0L));
+    }
+
+    private Map<TopicPartition, Long> latestOffsets() {
+        return logClient.latestCommittedOffsets(config.applicationId());
     }
 
     /** Returns the position of the stores as a sum of changelog offsets. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts objects of one type to bytes and back, without an array in between. The engine uses a codec wherever the
- * application has given a serde; see {@link Codecs}. It is never called with null.
+ * application has given a serde; see {@link Codecs}. Its main methods are never called with null.
  *
  * <p>Equal codecs write the same bytes, so that the engine copies what one has written instead of converting it again.
  */
@@ -29,6 +29,24 @@ public interface Codec<T> {
     /** Reads an object of a store, with headers as in {@link #serialize(Object, Headers, ByteSink)}. */
     default T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
         return deserialize(bytes, at, length);
+    }
+
+    /** Returns true if the methods for null call a serde, which may turn null into bytes or objects and the reverse. */
+    default boolean convertsNull() {
+        return false;
+    }
+
+    /** Appends the bytes of an object that may be null. Returns false if the result is null instead of bytes. */
+    default boolean serializeNullable(@Nullable T value, ByteSink into) {
+        if (value != null) {
+            serialize(value, into);
+        }
+        return value != null;
+    }
+
+    /** Returns the object for a key or value that is null in its record. */
+    default @Nullable T deserializeNull() {
+        return null;
     }
 
     /** Returns the name for error messages. */

@@ -44,4 +44,14 @@ public final class SerdeMismatch extends RuntimeException {
             throw new SerdeMismatch(codec, object, e);
         }
     }
+
+    /** Writes an object like {@link #write}, but it may be null. Returns false if the result is null. */
+    @SuppressWarnings("unchecked")
+    public static boolean writeNullable(Codec<?> codec, @Nullable Object object, ByteSink into) {
+        try {
+            return ((Codec<Object>) codec).serializeNullable(object, into);
+        } catch (ClassCastException e) {
+            throw object == null ? e : new SerdeMismatch(codec, object, e);
+        }
+    }
 }

@@ -29,6 +29,25 @@ final class TopicCodec<T> implements Codec<T> {
         write(serde.serializer().serialize(topic, currentHeaders(), value), this, into);
     }
 
+    @Override
+    public boolean convertsNull() {
+        return true;
+    }
+
+    @Override
+    public boolean serializeNullable(@Nullable T value, ByteSink into) {
+        byte[] bytes = serde.serializer().serialize(topic, currentHeaders(), value);
+        if (bytes != null) {
+            into.write(bytes, 0, bytes.length);
+        }
+        return bytes != null;
+    }
+
+    @Override
+    public @Nullable T deserializeNull() {
+        return serde.deserializer().deserialize(topic, currentHeaders(), (byte[]) null);
+    }
+
     static void write(byte @Nullable [] bytes, Codec<?> codec, ByteSink into) {
         if (bytes == null) {
             throw new SerializationException(codec.name()

@@ -58,7 +58,7 @@ final class LocalExchange implements Operator {
         byte[] bytes;
         int at;
         int length;
-        if (keys.isNull(row)) {
+        if (keys.isNull(row) && !keySerde.convertsNull()) {
             bytes = NOTHING;
             at = 0;
             length = -1;
@@ -72,9 +72,10 @@ final class LocalExchange implements Operator {
             }
             bytes = key.array();
             at = 0;
-            length = key.size();
+            length = serializer.lastLength(key);
         }
-        boolean isSerialized = isValueCopied && !in.values().isNull(row);
+        boolean isSerialized =
+                isValueCopied && (!in.values().isNull(row) || (valueSerde.convertsNull() && in.oldValues() == null));
         if (isSerialized && !serializer.writeValue(in, row, valueSerde, value)) {
             return;
         }
@@ -112,7 +113,9 @@ final class LocalExchange implements Operator {
         } else {
             pending.keys().addBytes(bytes, at, length);
         }
-        if (isSerialized) {
+        if (isSerialized && serializer.lastLength(value) < 0) {
+            pending.values().addNull();
+        } else if (isSerialized) {
             pending.values().addBytes(value.array(), 0, value.size());
         } else {
             addValue(in.values(), row, pending.values());

@@ -3,6 +3,7 @@ package io.splashdam.engine.task;
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.Arrays;
@@ -28,6 +29,8 @@ final class SinkSerializer {
 
     /** The headers of the current row, to which the serdes may add. Null if they do not use headers. */
     private @Nullable Headers headers;
+
+    private boolean isLastNull;
 
     SinkSerializer(String sink, String topic, Codec<?> keyCodec, Codec<?> valueCodec, FailurePolicy policy) {
         this.keyCodec = keyCodec;
@@ -75,6 +78,11 @@ final class SinkSerializer {
         return write(in.values(), in, row, serde, into, SerializationExceptionOrigin.VALUE);
     }
 
+    /** Returns the length of the key or value that was serialized last, or -1 if the serde has returned null. */
+    int lastLength(ByteSink written) {
+        return isLastNull ? -1 : written.size();
+    }
+
     /** Serializes the old and the new value of a table's change. Returns false if the record is to be skipped. */
     boolean writeChange(RecordBatch in, int row, ChangeCodec changeCodec, Codec<?> serde, ByteSink into) {
         into.clear();
@@ -96,7 +104,12 @@ final class SinkSerializer {
             SerializationExceptionOrigin origin) {
         into.clear();
         try {
-            column.serialize(row, serde, into);
+            if (serde.convertsNull()) {
+                isLastNull = !SerdeMismatch.writeNullable(serde, column.get(row), into);
+            } else {
+                isLastNull = false;
+                column.serialize(row, serde, into);
+            }
             return true;
         } catch (RuntimeException e) {
             policy.handleUnserializable(sink, topic, in, row, e, origin);

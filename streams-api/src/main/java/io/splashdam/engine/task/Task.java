@@ -337,6 +337,8 @@ public final class Task implements AutoCloseable {
                 if (changelog != null) {
                     writeChangelog(store, changelog);
                     changes += store.dirtyCount();
+                } else if (store.spec().sourceTopic() != null) {
+                    changes += store.dirtyCount();
                 }
             }
         }

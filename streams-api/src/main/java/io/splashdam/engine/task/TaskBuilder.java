@@ -172,7 +172,7 @@ public final class TaskBuilder {
         }
         Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
         for (StoreSpec store : part.stores()) {
-            if (store.isLogged()) {
+            if (store.hasOwnChangelog()) {
                 String topic = environment.changelogTopic().apply(store.name());
                 Outputs.TopicOutput changelog = environment.outputs().topic(topic);
                 Header header = changelogHeaders.get(store.name());
@@ -183,7 +183,8 @@ public final class TaskBuilder {
         Task task = new Task(
                 new TaskId(part.id(), partition),
                 sources,
-                FlushStages.of(topology),
+                // Records that go through repartition topics belong to a later commit, so that one stage is enough.
+                environment.localPartitions() == null ? Map.of() : FlushStages.of(topology),
                 operators,
                 stores,
                 changelogs,

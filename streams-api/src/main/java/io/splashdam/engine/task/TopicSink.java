@@ -82,12 +82,12 @@ final class TopicSink implements Operator {
             keyBytes = keys.bytes();
             keyAt = keys.at(row);
             keyLength = keys.length(row);
-        } else if (!keys.isNull(row)) {
+        } else if (!keys.isNull(row) || keySerde.convertsNull()) {
             if (!serializer.writeKey(in, row, keySerde, key)) {
                 return;
             }
             keyBytes = key.array();
-            keyLength = key.size();
+            keyLength = serializer.lastLength(key);
         }
         Column values = in.values();
         byte[] valueBytes = value.array();
@@ -103,12 +103,12 @@ final class TopicSink implements Operator {
             valueBytes = values.bytes();
             valueAt = values.at(row);
             valueLength = values.length(row);
-        } else if (!values.isNull(row)) {
+        } else if (!values.isNull(row) || valueSerde.convertsNull()) {
             if (!serializer.writeValue(in, row, valueSerde, value)) {
                 return;
             }
             valueBytes = value.array();
-            valueLength = value.size();
+            valueLength = serializer.lastLength(value);
         }
         if ((long) Math.max(0, keyLength) + Math.max(0, valueLength) > maxContentBytes
                 && isTooLarge(in, row, keyLength, valueLength)) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.kafka.common.header.Header;
 
 /**
@@ -30,8 +31,15 @@ public final class MemoryLog implements LogClient {
     private final Set<String> produced = new TreeSet<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
+    private Consumer<UnprocessedRecords.Entry> listener = entry -> {};
+
     public MemoryLog(int partitionsByDefault) {
         this.partitionsByDefault = partitionsByDefault;
+    }
+
+    /** Sets a listener for each record that a transaction commits. It is called in the order of the writes. */
+    public void onCommitted(Consumer<UnprocessedRecords.Entry> newListener) {
+        listener = newListener;
     }
 
     public List<StoredRecord> records(TopicPartition partition) {
@@ -122,7 +130,7 @@ public final class MemoryLog implements LogClient {
     }
 
     private final class ListTransaction implements OutputTransaction {
-        private final Map<TopicPartition, List<StoredRecord>> gathered = new LinkedHashMap<>();
+        private final List<Map.Entry<TopicPartition, StoredRecord>> gathered = new ArrayList<>();
         private final Map<TopicPartition, Long> offsets = new HashMap<>();
         private long bytes;
 
@@ -132,7 +140,7 @@ public final class MemoryLog implements LogClient {
         }
 
         void add(TopicPartition partition, StoredRecord record, long size) {
-            gathered.computeIfAbsent(partition, any -> new ArrayList<>()).add(record);
+            gathered.add(Map.entry(partition, record));
             bytes += size;
         }
 
@@ -149,11 +157,14 @@ public final class MemoryLog implements LogClient {
         @Override
         public Map<TopicPartition, Long> commit() {
             Map<TopicPartition, Long> ends = new HashMap<>();
-            gathered.forEach((partition, records) -> {
-                produced.add(partition.topic());
-                records(partition).addAll(records);
-                ends.put(partition, (long) records(partition).size());
-            });
+            for (Map.Entry<TopicPartition, StoredRecord> each : gathered) {
+                List<StoredRecord> records = records(each.getKey());
+                produced.add(each.getKey().topic());
+                records.add(each.getValue());
+                ends.put(each.getKey(), (long) records.size());
+                listener.accept(
+                        new UnprocessedRecords.Entry(each.getKey().topic(), records.size() - 1L, each.getValue()));
+            }
             committed.putAll(offsets);
             abort();
             return ends;
@@ -201,6 +212,11 @@ public final class MemoryLog implements LogClient {
         @Override
         public long endOffset() {
             return records.size();
+        }
+
+        @Override
+        public long read(long fromOffset, long toOffset, RecordReceiver sink) {
+            return records.get((int) fromOffset).key() == null ? fromOffset + 1 : read(fromOffset, sink);
         }
 
         @Override

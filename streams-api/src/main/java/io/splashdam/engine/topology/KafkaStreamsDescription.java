@@ -1,6 +1,7 @@
 package io.splashdam.engine.topology;
 
 import io.splashdam.streams.TopologyDescription;
+import io.splashdam.streams.processor.TopicNameExtractor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -157,10 +158,16 @@ final class KafkaStreamsDescription implements TopologyDescription {
         }
 
         @Override
+        public @Nullable TopicNameExtractor<?, ?> topicNameExtractor() {
+            SinkTopicExtractor topics = sink.topicExtractor();
+            return topics == null ? null : topics.given();
+        }
+
+        @Override
         public String toString() {
             SinkTopicExtractor topics = sink.topicExtractor();
             return "Sink: " + name()
-                    + (topics == null ? " (topic: " + sink.topic() : " (extractor class: " + topics.description())
+                    + (topics == null ? " (topic: " + sink.topic() : " (extractor class: " + topics.given())
                     + ")\n      <-- " + names(predecessors);
         }
     }
@@ -169,7 +176,7 @@ final class KafkaStreamsDescription implements TopologyDescription {
         Map<String, io.splashdam.engine.topology.TopologyNode> nodes = new HashMap<>();
         of.nodes().forEach(topologyNode -> nodes.put(topologyNode.name(), topologyNode));
         Map<String, Entry> entries = new HashMap<>();
-        for (String name : new HashSet<>(nodes.keySet())) {
+        for (String name : nodes.keySet()) {
             entries.put(name, Entry.of(Objects.requireNonNull(nodes.get(name))));
         }
         for (Entry entry : entries.values()) {

@@ -49,6 +49,11 @@ public class ProcessorTopology {
         return new ProcessorTopology(graph().withSources(change));
     }
 
+    /** Returns a copy in which all nodes, except those of global stores, belong to sub-topology 0. */
+    public final ProcessorTopology merged() {
+        return new ProcessorTopology(graph().merged());
+    }
+
     /** Returns the connectors that must run together with this topology. */
     public final List<ConnectorRef> connectors() {
         return graph().connectors();
@@ -168,7 +173,14 @@ public class ProcessorTopology {
                 return global.sources().get(0).topics().get(0);
             }
         }
-        return applicationId + "-" + store + "-changelog";
+        return changelogTopic(applicationId, store);
+    }
+
+    /** Returns the topic from which a task's store is restored: its changelog, or the input of a table. */
+    public final String changelogTopic(String applicationId, String store) {
+        StoreSpec spec = graph().stores().get(store);
+        String input = spec == null ? null : spec.sourceTopic();
+        return input != null ? input : applicationId + "-" + store + "-changelog";
     }
 
     /** Returns the specification of a store or global store, if a node uses one with this name. */

@@ -82,6 +82,10 @@ public final class RowByRowNodes {
             processor.stores().forEach(name -> places.add(store(name)));
         } else if (from instanceof SinkNode sink) {
             places.add(isAnyTopic ? "topics" : "topic " + sink.topic());
+            if (part.sources().stream().anyMatch(source -> source.topics().contains(sink.topic()))) {
+                // The order of these writes decides which of the topics is read first.
+                places.add("own input");
+            }
         }
         for (TopologyNode child : part.childrenOf(from.name())) {
             places.addAll(reachable(child));

@@ -243,25 +243,24 @@ public final class TopologyBuilder {
         return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors);
     }
 
-    /** Returns the names of a node and of all nodes whose records reach it, also through repartition topics. */
-    public Set<String> upstreamOf(String node) {
-        Set<String> found = new LinkedHashSet<>();
-        addUpstream(node, found);
-        return found;
+    /** Returns a view through which the nodes that have been added can be changed. */
+    public EditableGraph edit() {
+        return new EditableGraph(nodes, repartitions, joined);
     }
 
-    private void addUpstream(String name, Set<String> found) {
-        TopologyNode node = nodes.get(name);
-        if (node == null || !found.add(name)) {
-            return;
-        }
-        node.parents().forEach(parent -> addUpstream(parent, found));
-        if (node instanceof SourceNode source && source.topics().stream().anyMatch(repartitions::containsKey)) {
-            for (TopologyNode other : nodes.values()) {
-                if (other instanceof SinkNode sink && source.topics().contains(sink.topic())) {
-                    addUpstream(sink.name(), found);
-                }
-            }
-        }
+    /** Lets a store use an input topic as its changelog. Does nothing if the store has not been added. */
+    public void restoreFromSource(String store, String topic) {
+        stores.computeIfPresent(store, (name, spec) -> spec.withSourceTopic(topic));
+    }
+
+    /** Returns true if a repartition topic with this name has been added. */
+    public boolean hasRepartition(String topic) {
+        return repartitions.containsKey(topic);
+    }
+
+    /** Removes a store that no processor uses. */
+    public void removeStore(String store) {
+        stores.remove(store);
+        storeSerdes.remove(store);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.engine.topology;
 import io.splashdam.state.StoreSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,6 +87,20 @@ public record TopologyGraph(
                     part.stores()));
         }
         return new TopologyGraph(changed, stores, storeSerdes, repartitions, joined, parts, globals, connectors);
+    }
+
+    TopologyGraph merged() {
+        Set<String> names = new HashSet<>();
+        List<StoreSpec> used = new ArrayList<>();
+        for (SubTopology part : subTopologies) {
+            part.nodes().forEach(node -> names.add(node.name()));
+            used.addAll(part.stores());
+        }
+        List<TopologyNode> all = nodes.values().stream()
+                .filter(node -> names.contains(node.name()))
+                .toList();
+        List<SubTopology> one = all.isEmpty() ? List.of() : List.of(new SubTopology(0, all, used));
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors);
     }
 
     List<Copartition> copartitions() {

@@ -151,6 +151,7 @@ public final class Stores {
     /** Returns the builder of a window store whose values have timestamps and headers (KIP-1271). */
     public static <K, V> StoreBuilder<TimestampedWindowStoreWithHeaders<K, V>> timestampedWindowStoreWithHeadersBuilder(
             WindowBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        Objects.requireNonNull(supplier, "supplier cannot be null");
         return new BuiltInStoreBuilder<>(
                 supplier,
                 ValueLayout.TIMESTAMPED_HEADERS,
@@ -161,6 +162,7 @@ public final class Stores {
     /** Returns the builder of a session store whose values have headers (KIP-1271). */
     public static <K, V> StoreBuilder<SessionStoreWithHeaders<K, V>> sessionStoreWithHeadersBuilder(
             SessionBytesStoreSupplier supplier, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        Objects.requireNonNull(supplier, "supplier cannot be null");
         return new BuiltInStoreBuilder<>(
                 supplier,
                 ValueLayout.HEADERS,

@@ -110,6 +110,11 @@ public class TestRecord<K, V> {
                 && Objects.equals(recordTime, that.recordTime);
     }
 
+    /** Returns true if key, value, headers and time are equal. The records of the driver have no partition. */
+    public boolean equalsIgnorePartition(@Nullable TestRecord<? extends K, ? super V> other) {
+        return equals(other);
+    }
+
     @Override
     public int hashCode() {
         return Objects.hash(key, value, headers, recordTime);

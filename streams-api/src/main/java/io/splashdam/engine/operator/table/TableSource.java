@@ -26,10 +26,10 @@ public final class TableSource implements Operator {
     }
 
     /**
-     * Returns a factory for an operator that keeps the result of a join in a versioned store. It forwards the replaced
-     * value of each incoming change, not the latest version in the store.
+     * Returns a factory for an operator that keeps the result of a join in a store. Without a cache, it forwards the
+     * replaced value of each incoming change, not the value in the store.
      */
-    public static OperatorFactory ofVersionedChanges(AggregateStore store, TableRequirements requirements) {
+    public static OperatorFactory ofChanges(AggregateStore store, TableRequirements requirements) {
         return OperatorFactory.withoutUserCode(
                 context -> new TableSource(new TableState(context, store, requirements), true));
     }

@@ -18,8 +18,6 @@ import io.splashdam.state.VersionedStore;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +63,7 @@ public final class TableState {
     private int[] slots = new int[RecordBatch.FULL_RECORDS];
     private long streamTimeMs = Long.MIN_VALUE;
 
-    /** The timestamps of the deletions since the last commit, by slot. All operators that write the store share them. */
-    private final Map<Integer, Long> deletedAtMs;
+    private final CachedChanges cached;
 
     TableState(OperatorContext context, AggregateStore store, TableRequirements requirements) {
         this.store = context.store(store.name());
@@ -80,7 +77,7 @@ public final class TableState {
         this.isCaching = context.isCaching() && store.isCached() && versions == null;
         context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
-        this.deletedAtMs = context.shared("deletions of " + store.name(), HashMap::new);
+        this.cached = CachedChanges.of(context, this.store);
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
         }
@@ -163,7 +160,7 @@ public final class TableState {
         long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
         copyOldValue(slot);
         store.delete(slot);
-        deletedAtMs.remove(slot);
+        cached.onExpiry(slot);
         if (!isCaching) {
             add(slot, true);
             addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
@@ -231,7 +228,7 @@ public final class TableState {
             return;
         }
         if (next == null) {
-            delete(slot, timestampMs);
+            store.delete(slot);
             return;
         }
         value.clear();
@@ -253,20 +250,13 @@ public final class TableState {
             return;
         }
         if (from.isNull(row)) {
-            delete(slot, timestampMs);
+            store.delete(slot);
             return;
         }
         value.clear();
         value.writeLong(timestampMs);
         from.serialize(row, valueSerde, value);
         store.put(slot, value.array(), 0, value.size());
-    }
-
-    private void delete(int slot, long timestampMs) {
-        store.delete(slot);
-        if (isCaching) {
-            deletedAtMs.put(slot, timestampMs);
-        }
     }
 
     /** Stores a version for the key of a slot. The slot itself does not change if the key has a later version. */
@@ -318,7 +308,7 @@ public final class TableState {
     void copyIncomingOldValue(RecordBatch in, int row) {
         Column old = in.oldValues();
         oldValue.clear();
-        hasOldValue = isOldValueSent && old != null && !old.isNull(row);
+        hasOldValue = isOldValueSent && !isCaching && old != null && !old.isNull(row);
         if (hasOldValue && old != null) {
             old.serialize(row, valueSerde, oldValue);
         }
@@ -327,6 +317,10 @@ public final class TableState {
     /** Forwards the new value of a slot, unless only the last value of each commit is forwarded. */
     void changed(int slot, RecordBatch in, int row, long timestampMs) {
         if (isCaching) {
+            cached.onWrite(slot, in, row);
+            if (!store.isPresent(slot)) {
+                cached.onDeletion(slot, in.timestampMs(row));
+            }
             return;
         }
         if (versions != null) {
@@ -373,18 +367,18 @@ public final class TableState {
         if (!isCaching) {
             return;
         }
-        int count = store.dirtyCount();
+        int count = cached.beginFlush();
         int next = 0;
         while (next < count) {
             clear();
             out.keys().borrow(store.arena(), keySerde);
             out.values().borrow(store.arena(), valueSerde);
             for (; next < count && !out.isFull(); next++) {
-                flush(store.dirtySlot(next));
+                flush(cached.slot(next));
             }
             output.forward(out);
         }
-        deletedAtMs.clear();
+        cached.endFlush();
         clear();
     }
 
@@ -399,8 +393,8 @@ public final class TableState {
         addOldValue(replaced, TIMESTAMP_BYTES, replaced == null ? 0 : replaced.length - TIMESTAMP_BYTES);
         // The deletion of an expired row has no record, so stream time is used.
         out.endRow(
-                isPresent ? timestampMs(slot, 0) : deletedAtMs.getOrDefault(slot, streamTimeMs),
-                OperatorFailure.NO_ORIGIN);
+                isPresent ? timestampMs(slot, 0) : cached.deletedAtMs(slot, streamTimeMs), OperatorFailure.NO_ORIGIN);
+        out.setLastHeaders(cached.headers(slot));
     }
 
     private void addOldValue(byte @Nullable [] bytes, int at, int length) {

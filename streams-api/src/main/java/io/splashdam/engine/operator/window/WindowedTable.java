@@ -7,6 +7,7 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.table.CachedChanges;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.time.Emit;
@@ -47,6 +48,7 @@ final class WindowedTable {
     private final ByteSink key = new ByteSink(64);
     private final RecordBatch out = new RecordBatch();
     private final ByteSink oldValue = new ByteSink(256);
+    private final CachedChanges cached;
     private boolean hasOldValue;
     private byte[] keyBytes = {};
     private int keyAt;
@@ -71,6 +73,7 @@ final class WindowedTable {
         this.valueSerde = valueSerde;
         this.output = context.output();
         this.progress = context.progress();
+        this.cached = CachedChanges.of(context, store);
         this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
         this.isCaching = isOnClose || (context.isCaching() && spec.isCached());
         context.declareTable(spec.name(), isCaching && !isOnClose);
@@ -185,6 +188,11 @@ final class WindowedTable {
     void changed(int slot, long timestampMs, RecordBatch in, int row) {
         if (!isCaching) {
             emit(slot, timestampMs, in.origin(row), in.headers(row));
+        } else if (!isOnClose) {
+            cached.onWrite(slot, in, row);
+            if (!store.isPresent(slot)) {
+                cached.onDeletion(slot, in.timestampMs(row));
+            }
         }
     }
 
@@ -203,10 +211,12 @@ final class WindowedTable {
         }
     }
 
-    /** Like {@link #changed}, but without headers. Kafka Streams forwards sessions without headers as well. */
+    /** Like {@link #changed}, for a session. As in Kafka Streams, it has headers only if it comes from the cache. */
     void changedWithoutHeaders(int slot, long timestampMs, RecordBatch in, int row) {
         if (!isCaching) {
             emit(slot, timestampMs, in.origin(row), List.of());
+        } else if (!isOnClose) {
+            cached.onWrite(slot, in, row);
         }
     }
 
@@ -261,38 +271,41 @@ final class WindowedTable {
         if (!isCaching || isOnClose) {
             return;
         }
-        int count = store.dirtyCount();
+        int count = cached.beginFlush();
         int next = 0;
         while (next < count) {
             clear();
             out.keys().borrow(store.arena(), windowedSerde);
             out.values().borrow(store.arena(), valueSerde);
             for (; next < count && !out.isFull(); next++) {
-                int slot = store.dirtySlot(next);
+                int slot = cached.slot(next);
                 // A negative first byte marks an entry that holds a time, not a window.
                 boolean isWindow = store.arena()[store.keyAt(slot)] >= 0;
                 if (isWindow && (store.isPresent(slot) || store.wasPresent(slot))) {
                     byte[] replaced = isOldValueSent ? store.committedValue(slot) : null;
                     addOldValue(replaced, valueFrontBytes, replaced == null ? 0 : replaced.length - valueFrontBytes);
                     add(slot, timeMs(slot), OperatorFailure.NO_ORIGIN, false);
+                    out.setLastHeaders(cached.headers(slot));
                 }
             }
             output.forward(out);
         }
+        cached.endFlush();
         clear();
     }
 
     /**
-     * Returns the timestamp of a slot's value. If the slot has no value, or the value has no timestamp, the time of the
-     * window is returned.
+     * Returns the timestamp of a slot's value, or that of the record that has deleted it. A session has the time of its
+     * end.
      */
     private long timeMs(int slot) {
         if (store.isPresent(slot) && store.spec().layout().hasTimestamp()) {
             return TableState.readLong(store.arena(), store.valueAt(slot));
         }
-        return store.spec()
+        long windowMs = store.spec()
                 .shape()
                 .timeMs(store.arena(), store.keyAt(slot) + keyFrontBytes, store.keyLength(slot) - keyFrontBytes);
+        return store.isPresent(slot) ? windowMs : cached.deletedAtMs(slot, windowMs);
     }
 
     private void add(int slot, long timestampMs, int origin, boolean isCopied) {

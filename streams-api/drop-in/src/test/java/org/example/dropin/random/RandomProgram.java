@@ -1,0 +1,198 @@
+package org.example.dropin.random;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.errors.StreamsException;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
+import org.apache.kafka.streams.state.KeyValueIterator;
+import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.VersionedKeyValueStore;
+import org.apache.kafka.streams.state.WindowStore;
+import org.apache.kafka.streams.test.TestRecord;
+
+/** Generates a topology and its input from a seed, runs them in the test driver, and writes a transcript. */
+public final class RandomProgram {
+    private static final int MAX_STEPS = 7;
+    private static final int RECORDS = 40;
+    private static final List<String> KEYS = List.of("k0", "k1", "k2");
+
+    private final Choices choices;
+    private final Parts parts;
+    private final Properties settings = new Properties();
+    private final List<String> transcript = new ArrayList<>();
+
+    private RandomProgram(long seed, String stateDirectory) {
+        choices = new Choices(seed);
+        parts = new Parts(choices);
+        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "app");
+        settings.put(StreamsConfig.STATE_DIR_CONFIG, stateDirectory);
+        settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
+        settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
+        // RocksDB makes the driver of Kafka Streams many times slower.
+        if (!choices.option(25, "RocksDB")) {
+            settings.put(
+                    StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
+                    BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        }
+        if (choices.option(3, "no cache at all")) {
+            settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
+        }
+        if (choices.option(4, "optimized")) {
+            settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
+        }
+    }
+
+    /** Returns the transcript of a seed. Its first entry lists the steps, and the second one describes the topology. */
+    public static List<String> transcript(long seed, String stateDirectory) {
+        RandomProgram program = new RandomProgram(seed, stateDirectory);
+        try {
+            program.run(program.topology());
+        } catch (RuntimeException e) {
+            program.transcript.add("throws " + describe(e));
+            if (Boolean.getBoolean("random.trace")) {
+                e.printStackTrace();
+            }
+        }
+        return program.transcript;
+    }
+
+    /** Returns the public type of an exception, and its cause if that comes from the application. */
+    private static String describe(RuntimeException thrown) {
+        Class<?> type = thrown.getClass();
+        while (!type.getName().matches("java\\..*|org\\.apache\\.kafka\\.(streams|common)\\.errors\\.\\w+")) {
+            type = type.getSuperclass();
+        }
+
+        boolean isOwn = thrown instanceof StreamsException && thrown.getCause() instanceof ArithmeticException;
+        // Kafka Streams throws this subclass if the exception occurs while a cache is flushed.
+        return type.getSimpleName().replace("ProcessorStateException", "StreamsException")
+                + (isOwn ? " caused by " + thrown.getCause() : "");
+    }
+
+    private Topology topology() {
+        Map<String, Runnable> steps = new TreeMap<>(new StreamSteps(parts, choices, parts.functions).all());
+        steps.putAll(new TableSteps(parts, choices, parts.functions).all());
+        steps.putAll(new AggregationSteps(parts, choices, parts.functions).all());
+        try {
+            for (int i = choices.below(MAX_STEPS); i >= 0; i--) {
+                String step = choices.of(List.copyOf(steps.keySet()));
+                choices.note("\n" + step + ":");
+                steps.get(step).run();
+            }
+            parts.addSinks();
+            Topology topology = parts.builder.build(settings);
+            transcript.add(topology.describe().toString());
+            return topology;
+        } finally {
+            transcript.add(0, String.join(" ", choices.notes()));
+        }
+    }
+
+    private void run(Topology topology) {
+        try (TopologyTestDriver driver = new TopologyTestDriver(topology, settings, Instant.EPOCH)) {
+            boolean hasPoison = choices.oneIn(20);
+            long timeMs = choices.oneIn(2) ? 0 : 100;
+            for (int i = 0; i < RECORDS; i++) {
+                timeMs += choices.below(5);
+                String topic = choices.of(parts.inputs);
+                TestRecord<String, String> record =
+                        record(hasPoison && i == RECORDS - 5 ? Functions.POISON : "v" + i, timeMs);
+                transcript.add(topic + " <- " + describe(record));
+                driver.createInputTopic(topic, new StringSerializer(), new StringSerializer())
+                        .pipeInput(record);
+                readOutputs(driver);
+                if (choices.oneIn(5)) {
+                    transcript.add("the clock advances");
+                    driver.advanceWallClockTime(Duration.ofMillis(choices.below(20)));
+                    readOutputs(driver);
+                }
+            }
+            transcript.add("topics " + topicsWithValues(driver));
+            Map<String, StateStore> stores = driver.getAllStateStores();
+            transcript.add("stores " + new TreeSet<>(stores.keySet()));
+            parts.stores.forEach(name -> transcript.add(name + " contains " + contents(stores.get(name))));
+        }
+    }
+
+    /**
+     * Returns the topics that have received values. Splashdam logs only the last change of a key in each commit, even if
+     * it deletes an absent key. It therefore logs no record that a join or a processor has buffered and removed in one commit.
+     */
+    private static List<String> topicsWithValues(TopologyTestDriver driver) {
+        return driver.producedTopicNames().stream()
+                .filter(topic -> !topic.matches(".*(OUTERSHARED|shared-join|collected).*"))
+                .filter(topic -> driver
+                        .createOutputTopic(topic, new StringDeserializer(), new StringDeserializer())
+                        .readValuesToList()
+                        .stream()
+                        .anyMatch(Objects::nonNull))
+                .sorted()
+                .toList();
+    }
+
+    private TestRecord<String, String> record(String value, long timeMs) {
+        Headers headers = new RecordHeaders();
+        if (choices.oneIn(3)) {
+            headers.add("h", value.getBytes(StandardCharsets.UTF_8));
+        }
+        return new TestRecord<>(
+                choices.oneIn(12) ? null : choices.of(KEYS),
+                choices.oneIn(8) ? null : value,
+                headers,
+                choices.oneIn(4) ? Math.max(0, timeMs - choices.below(30)) : timeMs);
+    }
+
+    private void readOutputs(TopologyTestDriver driver) {
+        for (String topic : parts.outputs) {
+            driver.createOutputTopic(topic, new StringDeserializer(), new StringDeserializer())
+                    .readRecordsToList()
+                    .forEach(record -> transcript.add("    " + topic + " -> " + describe(record)));
+        }
+    }
+
+    private static String describe(TestRecord<String, String> record) {
+        return record.key() + " " + record.value() + " @" + record.timestamp() + " "
+                + Arrays.stream(record.headers().toArray())
+                        .map(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
+                        .toList();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static List<String> contents(StateStore store) {
+        if (store instanceof VersionedKeyValueStore<?, ?> versions) {
+            return KEYS.stream()
+                    .map(key -> String.valueOf(((VersionedKeyValueStore<String, ?>) versions).get(key)))
+                    .toList();
+        }
+        List<String> contents = new ArrayList<>();
+        try (KeyValueIterator<?, ?> entries = store instanceof KeyValueStore<?, ?> values
+                ? values.all()
+                : store instanceof WindowStore<?, ?> windows
+                        ? windows.all()
+                        : ((SessionStore<String, ?>) store).fetch("k0", "k9")) {
+            entries.forEachRemaining(entry -> contents.add(entry.key + "=" + entry.value));
+        }
+        // The order of windows with different keys is not specified.
+        contents.sort(null);
+        return contents;
+    }
+}

@@ -1,0 +1,171 @@
+package org.example.dropin.random;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.streams.KeyValue;
+import org.apache.kafka.streams.kstream.Branched;
+import org.apache.kafka.streams.kstream.BranchedKStream;
+import org.apache.kafka.streams.kstream.GlobalKTable;
+import org.apache.kafka.streams.kstream.JoinWindows;
+import org.apache.kafka.streams.kstream.Joined;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.KTable;
+import org.apache.kafka.streams.kstream.KeyValueMapper;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Repartitioned;
+import org.apache.kafka.streams.kstream.StreamJoined;
+import org.apache.kafka.streams.kstream.ValueJoiner;
+import org.apache.kafka.streams.state.Stores;
+
+/** Adds the operators that turn streams into streams. */
+record StreamSteps(Parts parts, Choices choices, Functions functions) {
+    Map<String, Runnable> all() {
+        Map<String, Runnable> steps = new TreeMap<>();
+        steps.put("filter", this::filter);
+        steps.put("mapValues", this::mapValues);
+        steps.put("selectKey", () -> parts.add(parts.stream().selectKey(functions.key())));
+        steps.put("map", this::map);
+        steps.put("flatMap", this::flatMap);
+        steps.put("split", this::split);
+        steps.put("merge", () -> parts.add(parts.stream().merge(parts.stream())));
+        steps.put("repartition", this::repartition);
+        steps.put("through a topic", this::through);
+        steps.put("serde for null", this::convertNull);
+        steps.put("process", this::process);
+        steps.put("stream-stream join", this::joinStream);
+        steps.put("stream-table join", this::joinTable);
+        steps.put("global join", this::joinGlobalTable);
+        return steps;
+    }
+
+    private void filter() {
+        KStream<String, String> stream = parts.stream();
+        parts.add(
+                choices.oneIn(2)
+                        ? stream.filter(functions.predicate())
+                        : stream.filterNot(functions.predicate(), parts.named()));
+    }
+
+    private void mapValues() {
+        KeyValueMapper<String, String, String> value = functions.value();
+        parts.add(parts.stream().mapValues(value::apply).peek((key, each) -> {}));
+    }
+
+    private void map() {
+        KeyValueMapper<String, String, String> key = functions.key();
+        KeyValueMapper<String, String, String> value = functions.value();
+        parts.add(parts.stream().map((k, v) -> KeyValue.pair(key.apply(k, v), value.apply(k, v))));
+    }
+
+    private void flatMap() {
+        KeyValueMapper<String, String, String> key = functions.key();
+        KStream<String, String> stream = parts.stream();
+        parts.add(
+                choices.option(2, "values only")
+                        ? stream.flatMapValues(StreamSteps::pieces)
+                        : stream.flatMap((k, v) -> pieces(v).stream()
+                                .map(piece -> KeyValue.pair(key.apply(k, piece), piece))
+                                .toList()));
+    }
+
+    private static List<String> pieces(String value) {
+        List<String> pieces = new ArrayList<>();
+        for (int i = Functions.hash(value, 0, 4); i > 0; i--) {
+            pieces.add(Functions.text(value + "." + i));
+        }
+        return pieces;
+    }
+
+    private void split() {
+        KStream<String, String> stream = parts.stream();
+        BranchedKStream<String, String> split = choices.oneIn(2) ? stream.split() : stream.split(parts.named());
+        split.branch(functions.predicate()).branch(functions.predicate(), Branched.as("second"));
+        new TreeMap<>(choices.oneIn(2) ? split.defaultBranch() : split.noDefaultBranch())
+                .values()
+                .forEach(parts::add);
+    }
+
+    private void repartition() {
+        parts.add(parts.stream()
+                .repartition(
+                        Repartitioned.with(parts.serde(), parts.serde()).withName(choices.nameOrNull("repartition"))));
+    }
+
+    private void through() {
+        String topic = choices.name("through");
+        parts.stream().to(topic);
+        if (choices.oneIn(2)) {
+            parts.add(parts.builder.<String, String>stream(topic));
+        } else {
+            parts.add(parts.builder.<String, String>table(topic));
+        }
+    }
+
+    /** The last operator replaces the serdes, which the stores of Splashdam do not support. */
+    private void convertNull() {
+        parts.add(parts.stream()
+                .repartition(Repartitioned.with(Tagged.CONVERTING_NULL, Tagged.CONVERTING_NULL))
+                .map(KeyValue::pair));
+    }
+
+    private void process() {
+        String store = parts.storeName("collected");
+        parts.builder.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(store), null, null));
+        KStream<String, String> stream = parts.stream();
+        if (choices.option(3, "values only")) {
+            parts.add(stream.processValues(() -> new Processors.Previous(store), store));
+        } else {
+            boolean isByWallClock = choices.option(3, "wall clock");
+            parts.add(stream.process(() -> new Processors.Collecting(store, isByWallClock), store));
+        }
+    }
+
+    private void joinStream() {
+        KStream<String, String> left = parts.stream();
+        KStream<String, String> right = parts.stream();
+        JoinWindows windows =
+                JoinWindows.ofTimeDifferenceAndGrace(choices.ms("before", 0, 4, 10), choices.ms("grace", 0, 5, 30));
+        windows = choices.oneIn(3) ? windows.after(choices.ms("after", 0, 7)) : windows;
+        StreamJoined<String, String, String> how = StreamJoined.with(parts.serde(), parts.serde(), parts.serde())
+                .withName(choices.nameOrNull("join"))
+                .withStoreName(choices.nameOrNull("buffer"));
+        ValueJoiner<String, String, String> joiner = functions.joiner();
+        if (choices.option(3, "inner")) {
+            parts.add(left.join(right, joiner, windows, how));
+        } else if (choices.option(2, "left")) {
+            parts.add(left.leftJoin(right, joiner, windows, how));
+        } else {
+            parts.add(left.outerJoin(right, joiner, windows, how));
+        }
+    }
+
+    private void joinTable() {
+        KStream<String, String> stream = parts.stream();
+        Joined<String, String, String> how =
+                Joined.with(parts.serde(), parts.serde(), null, choices.nameOrNull("join"));
+        KTable<String, String> table;
+        if (choices.oneIn(6)) {
+            table = parts.builder.table(parts.input(), parts.versionedStore());
+            // The buffer of Kafka Streams throws a NullPointerException for a record without a key.
+            stream = stream.filter((key, value) -> key != null);
+            how = how.withGracePeriod(choices.ms("grace", 0, 5, 15));
+        } else {
+            table = parts.table();
+        }
+        ValueJoiner<String, String, String> joiner = functions.joiner();
+        parts.add(choices.option(2, "left") ? stream.leftJoin(table, joiner, how) : stream.join(table, joiner, how));
+    }
+
+    private void joinGlobalTable() {
+        KStream<String, String> stream = parts.stream();
+        GlobalKTable<String, String> table = choices.oneIn(2)
+                ? parts.builder.globalTable(parts.input())
+                : parts.builder.globalTable(parts.input(), Materialized.as(parts.storeName()));
+        parts.add(
+                choices.option(2, "left")
+                        ? stream.leftJoin(table, functions.key(), functions.joiner())
+                        : stream.join(table, functions.key(), functions.joiner(), parts.named()));
+    }
+}

@@ -1,0 +1,140 @@
+package io.splashdam.engine.operator.join;
+
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
+import io.splashdam.engine.operator.OperatorFactory;
+import io.splashdam.engine.operator.Output;
+import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.JoinWindows;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a stream with itself, using one store (KIP-862). Each record is joined with the earlier records as the left
+ * side, and then with these and with itself as the right side. Its parent stores the record afterwards.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class SelfJoin implements Operator {
+    private final Output output;
+    private final TaskProgress taskProgress;
+    private final WindowStore store;
+    private final JoinWindows windows;
+    private final StreamStreamJoin.Joiner joiner;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final ByteSink key = new ByteSink(64);
+    private final SlotList found = new SlotList();
+    private final RecordBatch out = new RecordBatch();
+    private long streamTimeMs = TaskProgress.NONE;
+
+    private SelfJoin(
+            OperatorContext context, JoinBuffer.Side side, JoinWindows windows, StreamStreamJoin.Joiner joiner) {
+        this.output = context.output();
+        this.taskProgress = context.progress();
+        this.store = new WindowStore(context.store(side.store()));
+        this.windows = windows;
+        this.joiner = joiner;
+        this.keySerde = context.keyCodec(side.store(), side.keySerde());
+        this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
+        store.keepIndex(windows.size());
+    }
+
+    /** Returns a factory for an operator that reads the store of {@code side}. */
+    public static OperatorFactory of(JoinBuffer.Side side, JoinWindows windows, StreamStreamJoin.Joiner joiner) {
+        return context -> new SelfJoin(context, side, windows, joiner);
+    }
+
+    @Override
+    public void process(RecordBatch in) {
+        out.clear();
+        out.keys().borrow(in.keys());
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            if (in.keys().isNull(row) || in.values().isNull(row)) {
+                taskProgress.recordDropped();
+            } else {
+                join(in, row);
+            }
+        }
+        output.forward(out);
+    }
+
+    private void join(RecordBatch in, int row) {
+        long timestampMs = in.timestampMs(row);
+        Object value = in.values().get(row);
+        streamTimeMs = Math.max(streamTimeMs, timestampMs);
+        key.clear();
+        in.keys().serialize(row, keySerde, key);
+        find(timestampMs - windows.beforeMs(), timestampMs + windows.afterMs());
+        for (int i = 0; i < found.count(); i++) {
+            Object other = value(i);
+            if (other != null) {
+                emit(in, row, value, other, found.timeMs(i));
+            }
+        }
+        // A record that is too late for the store does not match itself.
+        boolean isSelfPending = timestampMs > streamTimeMs - windows.size() - windows.gracePeriodMs() + 1;
+        find(timestampMs - windows.afterMs(), timestampMs + windows.beforeMs());
+        for (int i = 0; i < found.count(); i++) {
+            Object other = value(i);
+            if (other == null) {
+                continue;
+            }
+            if (isSelfPending && found.timeMs(i) > timestampMs) {
+                isSelfPending = false;
+                emit(in, row, value, value, timestampMs);
+            }
+            emit(in, row, other, value, found.timeMs(i));
+        }
+        if (isSelfPending) {
+            emit(in, row, value, value, timestampMs);
+        }
+    }
+
+    private void find(long fromMs, long toMs) {
+        found.clear();
+        store.find(key.array(), 0, key.size(), Math.max(0, fromMs), Math.max(0, toMs), found);
+        store.entries().load();
+    }
+
+    private @Nullable Object value(int index) {
+        KeyValueStore entries = store.entries();
+        int slot = found.slot(index);
+        return entries.isPresent(slot)
+                ? valueSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot))
+                : null;
+    }
+
+    private void emit(RecordBatch in, int row, @Nullable Object left, @Nullable Object right, long otherMs) {
+        Object joined = joiner.apply(in.keys().get(row), left, right);
+        out.keys().addRow(in.keys(), row);
+        out.values().addObject(joined);
+        out.endRow(Math.max(in.timestampMs(row), otherMs), in.origin(row));
+        out.setLastHeaders(in.headers(row));
+    }
+
+    @Override
+    public void afterFailure() {
+        output.forward(out);
+        out.clear();
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        store.advance(watermarkMs);
+        return false;
+    }
+
+    @Override
+    public void flush() {
+        if (taskProgress.usesWatermarks()) {
+            store.storeStreamTime();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.splashdam.engine.testing;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the records that a test driver has yet to process, in one queue for each topic. The next record comes from the
+ * queue whose first record is the oldest. The driver of Kafka Streams uses a {@link PriorityQueue} in the same way, so
+ * that equal timestamps lead to the same order.
+ *
+ * <p>Owned by the test's thread.
+ */
+public final class UnprocessedRecords {
+    private final Map<String, Queue<Entry>> byTopic = new HashMap<>();
+    private final PriorityQueue<Queue<Entry>> byTime = new PriorityQueue<>(
+            Comparator.comparingLong(queue -> queue.element().record().timestampMs()));
+
+    /** Holds a record with its position. */
+    public record Entry(String topic, long offset, StoredRecord record) {}
+
+    /** Adds a record after the others of its topic. */
+    public void add(Entry entry) {
+        Queue<Entry> queue = byTopic.computeIfAbsent(entry.topic(), any -> new ArrayDeque<>());
+        queue.add(entry);
+        if (queue.size() == 1) {
+            byTime.add(queue);
+        }
+    }
+
+    /** Removes and returns the next record, or returns null if there is none. */
+    public @Nullable Entry poll() {
+        Queue<Entry> queue = byTime.poll();
+        if (queue == null) {
+            return null;
+        }
+        Entry next = queue.remove();
+        if (!queue.isEmpty()) {
+            byTime.add(queue);
+        }
+        return next;
+    }
+}
