@@ -47,6 +47,11 @@ public final class WordCount {
         settings.put("apicurio.registry.url", arguments[1]);
         settings.put("apicurio.registry.auto-register", true);
         try (KafkaStreams streams = new KafkaStreams(builder.build(), settings)) {
+            streams.setStateListener((state, before) -> {
+                if (state == KafkaStreams.State.ERROR) {
+                    Runtime.getRuntime().halt(1);
+                }
+            });
             streams.start();
             counted.await();
         }
