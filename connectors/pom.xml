@@ -9,6 +9,10 @@
   <artifactId>splashdam-connectors</artifactId>
   <name>Splashdam :: connectors</name>
   <description>Sources and sinks for files, databases, HTTP and topics of other clusters.</description>
+  <properties>
+    <!-- Most of these tests wait for brokers and processes. -->
+    <test.forks>${waiting.test.forks}</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -9,6 +9,10 @@
   <artifactId>splashdam-streams-api</artifactId>
   <name>Splashdam :: streams-api</name>
   <description>Stream processing with the operators of Kafka Streams, on an embedded log or a Kafka cluster.</description>
+  <properties>
+    <!-- Most of these tests wait for brokers and processes. -->
+    <test.forks>${waiting.test.forks}</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-state-store</artifactId></dependency>

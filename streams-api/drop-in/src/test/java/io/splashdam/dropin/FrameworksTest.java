@@ -33,7 +33,6 @@ class FrameworksTest {
 
     private Splashdam splashdam;
     private Topics topics;
-    private String headers = "";
 
     @BeforeEach
     void startBroker() throws Exception {
@@ -86,8 +85,6 @@ class FrameworksTest {
                 "io.quarkus.runner.GeneratedMain")) {
             String url = address(registry) + "/apis/registry/v2";
 
-            headers = " apicurio.value.globalId=<0000000000000001> apicurio.value.encoding=BINARY";
-
             countWords(jars("avro", library), MAIN, topics.bootstrap(), url);
 
             try (InputStream in = URI.create(url + "/search/artifacts").toURL().openStream()) {
@@ -119,7 +116,9 @@ class FrameworksTest {
         try (Program program = new Program(classPath, temp.resolve("program"), main, arguments)) {
             assertThat(program.awaitEnd()).as(program.output()).isZero();
             assertThat(topics.read("counts", 3, program))
-                    .containsExactly("a 1 5" + headers, "b 1 5" + headers, "a 2 5" + headers);
+                    // In Kafka Streams, the serdes of the DSL's stores can add headers to the current record.
+                    .map(line -> line.replaceAll(" apicurio\\S+", ""))
+                    .containsExactly("a 1 5", "b 1 5", "a 2 5");
             return program.output();
         }
     }

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,11 @@ record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) im
 
     @Override
     public void serialize(T value, @Nullable Headers headers, ByteSink into) {
-        TopicCodec.write(serde.serializer().serialize(topic, orCurrent(headers), value), this, into);
+        Serializer<T> serializer = serde.serializer();
+        byte[] bytes = hasNone(headers)
+                ? serializer.serialize(topic, value)
+                : serializer.serialize(topic, orCurrent(headers), value);
+        TopicCodec.write(bytes, this, into);
     }
 
     @Override
@@ -34,7 +39,18 @@ record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) im
 
     @Override
     public T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
-        return serde.deserializer().deserialize(topic, orCurrent(headers), Arrays.copyOfRange(bytes, at, at + length));
+        byte[] copy = Arrays.copyOfRange(bytes, at, at + length);
+        return hasNone(headers)
+                ? serde.deserializer().deserialize(topic, copy)
+                : serde.deserializer().deserialize(topic, orCurrent(headers), copy);
+    }
+
+    /**
+     * Returns true if the methods without headers have to be called. Given empty headers, the serde of a schema registry
+     * may put the id of the schema there, where it would be lost.
+     */
+    private boolean hasNone(@Nullable Headers headers) {
+        return headers == null && current == NO_HEADERS;
     }
 
     private Headers orCurrent(@Nullable Headers headers) {

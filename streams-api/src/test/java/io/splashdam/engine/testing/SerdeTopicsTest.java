@@ -9,6 +9,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.StreamJoined;
 import java.nio.charset.StandardCharsets;
@@ -17,8 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /** Checks joins with serdes that depend on the topic, like those of a schema registry. */
@@ -61,6 +64,30 @@ class SerdeTopicsTest {
             driver.createInputTopic("right", TEXT, TEXT).pipeInput("b", "3", 3);
             driver.createInputTopic("left", TEXT, TEXT).pipeInput("c", "4", 100);
             assertThat(results(driver)).containsExactly(KeyValue.pair("a", "1+2"), KeyValue.pair("b", "null+3"));
+        }
+    }
+
+    @Test
+    void aSerdeCannotLoseAHeaderInAStore() {
+        StringSerializer preferringHeaders = new StringSerializer() {
+            @Override
+            public byte[] serialize(String topic, Headers headers, String text) {
+                headers.add("text", serialize(topic, text));
+                return new byte[0];
+            }
+        };
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(TEXT, TEXT))
+                .groupByKey()
+                .reduce(
+                        String::concat,
+                        Materialized.with(TEXT, Serdes.serdeFrom(preferringHeaders, TEXT.deserializer())))
+                .toStream()
+                .to("out", Produced.with(TEXT, TEXT));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            driver.createInputTopic("in", TEXT, TEXT).pipeInput("k", "a", 1);
+            driver.createInputTopic("in", TEXT, TEXT).pipeInput("k", "b", 2);
+            assertThat(results(driver)).containsExactly(KeyValue.pair("k", "a"), KeyValue.pair("k", "ab"));
         }
     }
 
