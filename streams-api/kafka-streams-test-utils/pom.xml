@@ -41,6 +41,7 @@
                     <include>io/splashdam/streams/TopologyTestDriver*</include>
                     <include>io/splashdam/streams/Test*Topic*</include>
                     <include>io/splashdam/streams/test/**</include>
+                    <include>io/splashdam/streams/processor/**/MockProcessorContext*</include>
                     <include>io/splashdam/engine/testing/**</include>
                   </includes>
                 </filter>

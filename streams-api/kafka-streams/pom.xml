@@ -63,6 +63,7 @@
                     <exclude>io/splashdam/streams/TopologyTestDriver*</exclude>
                     <exclude>io/splashdam/streams/Test*Topic*</exclude>
                     <exclude>io/splashdam/streams/test/**</exclude>
+                    <exclude>io/splashdam/streams/processor/**/MockProcessorContext*</exclude>
                     <exclude>io/splashdam/engine/testing/**</exclude>
                   </excludes>
                 </filter>

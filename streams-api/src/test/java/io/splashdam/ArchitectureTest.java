@@ -62,6 +62,7 @@ class ArchitectureTest {
             Set.of("engine.operator.join", "engine.operator.window"),
             Set.of("engine.operator.table"),
             Set.of("engine.operator"),
+            Set.of("engine.stores.own"),
             Set.of("engine.stores", "picture"),
             Set.of("engine.stores.typed"),
             Set.of("engine.topology"),
@@ -164,9 +165,12 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage("org.apache.kafka..internals..")
                     .and(not(belongToAnyOf(RecordHeader.class, RecordHeaders.class))));
 
+    /** The options of RocksDB are only passed on to the application's {@link RocksDBConfigSetter}. */
     @ArchTest
-    static final ArchRule noRocksDbAndNoNettyHere =
-            noClasses().should().dependOnClassesThat().resideInAnyPackage("org.rocksdb..", "io.netty..", "com.lmax..");
+    static final ArchRule noRocksDbAndNoNettyHere = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.rocksdb..", "io.netty..", "com.lmax..")
+                    .and(not(belongToAnyOf(org.rocksdb.Options.class))));
 
     @ArchTest
     static final ArchRule graphOperatorsAndTasksArePure = noClasses()

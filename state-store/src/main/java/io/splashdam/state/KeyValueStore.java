@@ -47,6 +47,7 @@ public final class KeyValueStore {
     private int sortedCount;
 
     private final @Nullable VersionChanges versionChanges;
+    private final @Nullable ExternalStore external;
     private volatile boolean isOpen = true;
     private @Nullable Expiry expiry;
     private @Nullable InputPosition inputPosition;
@@ -65,8 +66,13 @@ public final class KeyValueStore {
         this.backend = backend;
         this.maxCacheBytes = maxCacheBytes;
         this.storeSegments = new StoreSegments(this);
-        this.versionChanges =
-                spec.isLogged() && spec.shape().kind() == StoreShape.Kind.VERSIONED ? new VersionChanges() : null;
+        this.external = backend.external(index);
+        if (external != null) {
+            this.versionChanges = external.changes();
+        } else {
+            this.versionChanges =
+                    spec.isLogged() && spec.shape().kind() == StoreShape.Kind.VERSIONED ? new VersionChanges() : null;
+        }
     }
 
     /** Returns the specification of the store. */
@@ -104,11 +110,16 @@ public final class KeyValueStore {
     }
 
     /**
-     * Returns the pending changelog records of a versioned store with a changelog, or null for other stores. The
-     * changelog records of those are their changed slots.
+     * Returns the pending changelog records of an external store or of a versioned store with a changelog, or null for
+     * other stores. The changelog records of those are their changed slots.
      */
     public @Nullable VersionChanges versionChanges() {
         return versionChanges;
+    }
+
+    /** Returns the store of the application that holds the entries, or null if the task's backend holds them. */
+    public @Nullable ExternalStore external() {
+        return external;
     }
 
     /** Returns the expiry of a store with a time to live, or null for other stores. */
@@ -197,6 +208,15 @@ public final class KeyValueStore {
         return expiry == null ? entries : expiry.withoutExpired(entries);
     }
 
+    /**
+     * Returns a range of windows or sessions. If {@code onlyKey} is not null, entries of other keys may be left out.
+     */
+    StateCursor range(byte[] from, byte[] to, byte @Nullable [] onlyKey) {
+        return external == null
+                ? range(from, to)
+                : new MergedCursor(unwrittenBetween(from, to), external.range(new KeyRange(from, to, false), onlyKey));
+    }
+
     /** Like {@link #range(byte[], byte[])}, but includes expired entries that have not been deleted yet. */
     StateCursor entries(byte @Nullable [] from, byte @Nullable [] to) {
         return new MergedCursor(unwrittenBetween(from, to), backend.range(index, from, to));
@@ -221,6 +241,9 @@ public final class KeyValueStore {
 
     /** Returns the number of entries. For a large store it is an estimate. */
     public long approximateCount() {
+        if (external != null) {
+            return external.approximateCount();
+        }
         long count = 0;
         try (StateCursor entries = all()) {
             while (entries.next()) {
@@ -505,6 +528,20 @@ public final class KeyValueStore {
         }
     }
 
+    /**
+     * Passes all changes to the external store and empties the cache, because that store may evict or change entries.
+     */
+    void writeThrough() {
+        if (external != null) {
+            for (int i = 0; i < cache.dirtyCount(); i++) {
+                int slot = cache.dirtySlot(i);
+                external.put(cache.key(slot), cache.valueLength(slot) < 0 ? null : cache.value(slot));
+            }
+            cache.clear();
+            clearSorted();
+        }
+    }
+
     private boolean isBelow(byte[] bound, int slot) {
         int at = cache.keyAt(slot);
         return Arrays.compareUnsigned(cache.arena(), at, at + cache.keyLength(slot), bound, 0, bound.length) < 0;
@@ -535,7 +572,7 @@ public final class KeyValueStore {
     }
 
     boolean hasUncommitted() {
-        return cache.dirtyCount() > 0;
+        return cache.dirtyCount() > 0 || (external != null && external.changes().count() > 0);
     }
 
     void clear() {

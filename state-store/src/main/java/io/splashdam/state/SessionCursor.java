@@ -82,7 +82,7 @@ public final class SessionCursor implements AutoCloseable {
         } else {
             to = ByteBuffer.allocate(PREFIX_BYTES).putLong(segment + 1).array();
         }
-        return store.range(from.array(), to);
+        return store.range(from.array(), to, isOneKey ? fromKey : null);
     }
 
     /** Returns a copy of the session's key. */

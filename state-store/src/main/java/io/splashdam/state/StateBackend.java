@@ -18,6 +18,11 @@ public interface StateBackend extends AutoCloseable {
     /** Returned if it is unknown when a store was last in sync with its changelog. */
     long NO_TIME = -1L;
 
+    /** Returns the object that holds the entries of a store, or null if this backend holds them. */
+    default @Nullable ExternalStore external(int store) {
+        return null;
+    }
+
     /** Returns the value of a key, or null if there is none. */
     byte @Nullable [] get(int store, byte[] bytes, int at, int length);
 

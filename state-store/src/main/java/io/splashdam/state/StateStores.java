@@ -3,6 +3,7 @@ package io.splashdam.state;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -35,6 +36,8 @@ public final class StateStores implements AutoCloseable {
     /** The changelog positions of committed changes that are not in the backend yet, by store. */
     private final Map<String, Long> positions = new HashMap<>();
 
+    private final Map<String, ExternalStore> externals = new LinkedHashMap<>();
+
     private long committedMs = StateBackend.NO_TIME;
     private boolean isCommitting;
 
@@ -51,6 +54,10 @@ public final class StateStores implements AutoCloseable {
             stores.add(new KeyValueStore(spec, stores.size(), backend, maxCacheBytes / specs.size()));
         }
         for (KeyValueStore store : stores) {
+            ExternalStore external = store.external();
+            if (external != null) {
+                externals.put(store.name(), external);
+            }
             StoreSpec byTime = store.spec().expiry();
             if (byTime != null) {
                 store.setExpiry(new Expiry(store, store(byTime.name())));
@@ -88,6 +95,23 @@ public final class StateStores implements AutoCloseable {
     }
 
     /**
+     * Returns true if a store is {@linkplain ExternalStore external}. Nothing may then be processed during a commit.
+     */
+    public boolean hasExternal() {
+        return !externals.isEmpty();
+    }
+
+    /**
+     * Passes the changes on the heap to the external stores. Must be called before their changelogs are written. All
+     * their slots become invalid.
+     */
+    public void writeThrough() {
+        if (hasExternal()) {
+            stores.forEach(KeyValueStore::writeThrough);
+        }
+    }
+
+    /**
      * Called when a commit begins. All changes so far belong to it. Later changes belong to the next commit. Nothing is
      * written to the backend until {@link #commit} confirms that the changelogs contain the changes.
      */
@@ -115,10 +139,15 @@ public final class StateStores implements AutoCloseable {
     public void commit(Map<String, Long> moved, long nowMs) {
         boolean isFull = isFull();
         if (!isCommitting) {
+            writeThrough();
             stores.forEach(KeyValueStore::onCommitted);
         }
         isCommitting = false;
         positions.putAll(moved);
+        externals.forEach((name, external) -> {
+            Long next = positions.remove(name);
+            external.onCommitted(next == null ? external.position() : next, nowMs);
+        });
         committedMs = nowMs;
         if (isFull && !hasUncommitted()) {
             write(nowMs);
@@ -151,6 +180,9 @@ public final class StateStores implements AutoCloseable {
         write.apply();
         positions.clear();
         stores.forEach(KeyValueStore::onWritten);
+        if (hasExternal() && !hasUncommitted()) {
+            externals.values().forEach(ExternalStore::flush);
+        }
     }
 
     /**
@@ -161,9 +193,12 @@ public final class StateStores implements AutoCloseable {
         return backend.inSyncMs(indexOf(store));
     }
 
-    /** Returns true if the backend contains no entries. */
+    /** Returns true if the backend contains no entries. External stores are not examined. */
     public boolean isEmpty() {
         for (int i = 0; i < stores.size(); i++) {
+            if (backend.external(i) != null) {
+                continue;
+            }
             try (StateCursor cursor = backend.range(i, null, null)) {
                 if (cursor.next()) {
                     return false;
@@ -250,6 +285,7 @@ public final class StateStores implements AutoCloseable {
         try {
             if (!hasUncommitted()) {
                 write();
+                externals.values().forEach(ExternalStore::onClosingCleanly);
             }
         } finally {
             stores.forEach(KeyValueStore::onClosed);

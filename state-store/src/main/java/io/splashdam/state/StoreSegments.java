@@ -126,6 +126,10 @@ final class StoreSegments {
 
     /** Keeps an index of the times of each key on the heap from now on; see {@link KeyTimeIndex}. */
     void keepIndex(long spanMs) {
+        if (store.external() != null) {
+            // An external store numbers its duplicates itself, and may drop entries at any time.
+            return;
+        }
         indexedSpanMs = Math.max(indexedSpanMs, spanMs);
         index = null;
     }
@@ -240,7 +244,13 @@ final class StoreSegments {
         }
         isRestored = true;
         long segment = 0;
-        while (true) {
+        if (store.external() != null) {
+            // Each seek would read all later entries of an external store.
+            try (StateCursor cursor = store.reverseRange(prefix(0), prefix(Long.MAX_VALUE))) {
+                last = cursor.next() ? ByteBuffer.wrap(cursor.key()).getLong() : -1;
+            }
+        }
+        while (store.external() == null) {
             try (StateCursor cursor =
                     store.range(ByteBuffer.allocate(Long.BYTES).putLong(segment).array(), null)) {
                 long found = cursor.next() ? ByteBuffer.wrap(cursor.key()).getLong() : -1;

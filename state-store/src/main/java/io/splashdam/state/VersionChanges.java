@@ -1,9 +1,10 @@
 package io.splashdam.state;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the changes of a versioned store since the last commit, in the order in which they were made. The changelog
+ * Holds the changes of a versioned or external store since the last commit, in the order in which they were made. The changelog
  * contains each version, not only the last one of each key.
  *
  * <pre>
@@ -39,6 +40,11 @@ public final class VersionChanges {
             bytes.write(value, valueAt, valueLength);
         }
         count++;
+    }
+
+    /** Adds a change. A null value is a deletion. */
+    public void add(long timeMs, byte[] key, byte @Nullable [] value) {
+        add(timeMs, key, 0, key.length, value == null ? key : value, 0, value == null ? -1 : value.length);
     }
 
     /** Returns the number of changes. */

@@ -75,7 +75,8 @@ public final class WindowCursor implements AutoCloseable {
                 from,
                 to == null
                         ? ByteBuffer.allocate(PREFIX_BYTES).putLong(segment + 1).array()
-                        : to);
+                        : to,
+                isOneKey ? fromKey : null);
     }
 
     private byte[] bound(byte[] key, long timeMs, boolean hasTime) {

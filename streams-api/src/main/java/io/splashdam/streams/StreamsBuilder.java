@@ -13,7 +13,7 @@ import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
 import io.splashdam.engine.processor.ProcessorOperator;
-import io.splashdam.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.engine.stores.AddedStore;
 import io.splashdam.engine.topology.ConnectorRef;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SourceNode;
@@ -232,7 +232,8 @@ public class StreamsBuilder {
         TableRequirements demand = new TableRequirements();
         demand.requireStore();
         addGlobal(
-                new StoreSpec(store, ValueLayout.TIMESTAMPED, false),
+                new StoreSpec(store, ValueLayout.TIMESTAMPED, false)
+                        .withType(MaterializedStores.keyValueType(materialized, store)),
                 new StoreSerdes(keys, values),
                 topic,
                 consumed.withKeySerde(keys).withValueSerde(values),
@@ -251,8 +252,8 @@ public class StreamsBuilder {
         Objects.requireNonNull(consumed, "consumed can't be null");
         Arguments.checkSupplier(supplier, "stateUpdateSupplier");
         addGlobal(
-                BuiltInStoreBuilder.of(store).spec().withLogging(false),
-                BuiltInStoreBuilder.of(store).serdes(),
+                AddedStore.of(store).spec().withLogging(false),
+                AddedStore.of(store).serdes(),
                 topic,
                 consumed,
                 ProcessorOperator.of(supplier));

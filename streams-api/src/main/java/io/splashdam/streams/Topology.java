@@ -554,6 +554,12 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
                 valueDeserializer,
                 null,
                 topic);
+        if (!(Objects.requireNonNull(storeBuilder, "storeBuilder cannot be null") instanceof BuiltInStoreBuilder)) {
+            // Such a store may not log its changes, and would be empty after a restart.
+            throw new TopologyException(
+                    "the read-only store " + storeBuilder.name()
+                            + " has a builder of the application, but such a store is not restored from its topic; use a builder of the class Stores, which accepts a supplier of the application");
+        }
         addProcessor(processorName, stateUpdateSupplier, sourceName);
         return addStateStore(storeBuilder.withLoggingEnabled(Map.of()), processorName);
     }

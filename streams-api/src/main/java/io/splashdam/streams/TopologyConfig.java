@@ -1,13 +1,17 @@
 package io.splashdam.streams;
 
+import io.splashdam.engine.stores.StoreSettings;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.api.ProcessorWrapper;
 import io.splashdam.streams.processor.internals.NoOpProcessorWrapper;
+import io.splashdam.streams.state.DslStoreSuppliers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the settings that are passed to a {@link StreamsBuilder} or a {@link Topology}. Immutable.
  *
- * <p>They select the {@link ProcessorWrapper}, and whether internal topics need names. A topology with a name may also
- * override the timestamp extractor, the deserialization exception handler and {@code max.task.idle.ms} of its
- * application. Unlike in Kafka Streams, the name is not part of the names of tasks and internal topics.
+ * <p>They select the {@link ProcessorWrapper}, the stores of the DSL, and whether internal topics need names. A
+ * topology with a name may also override the timestamp extractor, the deserialization exception handler and {@code
+ * max.task.idle.ms} of its application. Unlike in Kafka Streams, the name is not part of the names of tasks and
+ * internal topics.
  */
 public final class TopologyConfig extends AbstractConfig {
     private static final List<String> OF_TASKS = List.of(
@@ -68,6 +73,9 @@ public final class TopologyConfig extends AbstractConfig {
     /** The value of {@code default.dsl.store}. */
     public final String storeType;
 
+    /** The value of {@code dsl.store.suppliers.class}. */
+    public final Class<?> dslStoreSuppliers;
+
     /** The value of {@code ensure.explicit.internal.resource.naming}. */
     public final boolean ensureExplicitInternalResourceNaming;
 
@@ -82,6 +90,9 @@ public final class TopologyConfig extends AbstractConfig {
 
     /** Creates the processing exception handler. */
     public final Supplier<ProcessingExceptionHandler> processingExceptionHandlerSupplier;
+
+    /** The settings that choose the stores of the DSL, as far as they were given. */
+    private final Map<String, Object> storeSettings;
 
     /** Creates the settings of a topology from those of its application. */
     public TopologyConfig(StreamsConfig configs) {
@@ -114,6 +125,12 @@ public final class TopologyConfig extends AbstractConfig {
         maxTaskIdleMs = merged.getLong(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG);
         taskTimeoutMs = merged.getLong(StreamsConfig.TASK_TIMEOUT_MS_CONFIG);
         storeType = merged.getString(StreamsConfig.DEFAULT_DSL_STORE_CONFIG);
+        dslStoreSuppliers = merged.getClass(StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG);
+        storeSettings = new HashMap<>(settings);
+        storeSettings
+                .keySet()
+                .retainAll(List.of(
+                        StreamsConfig.DEFAULT_DSL_STORE_CONFIG, StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG));
         ensureExplicitInternalResourceNaming =
                 applicationConfigs.getBoolean(StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG);
         transactionalStateStoresEnabled = merged.getBoolean(StreamsConfig.TRANSACTIONAL_STATE_STORES_CONFIG);
@@ -143,7 +160,23 @@ public final class TopologyConfig extends AbstractConfig {
 
     /** Returns the settings of the application that this topology overrides when it runs. */
     Map<String, Object> taskOverrides() {
-        return overrides(OF_TASKS);
+        Map<String, Object> all = overrides(OF_TASKS);
+        all.putAll(storeSettings);
+        return all;
+    }
+
+    /** Returns the type that {@code default.dsl.store} specifies. */
+    public Materialized.StoreType parseStoreType() {
+        return storeType.equalsIgnoreCase("in_memory")
+                ? Materialized.StoreType.IN_MEMORY
+                : Materialized.StoreType.ROCKS_DB;
+    }
+
+    /** Returns the stores of the DSL if {@code dsl.store.suppliers.class} or {@code default.dsl.store} was given. */
+    public Optional<DslStoreSuppliers> resolveDslStoreSuppliers() {
+        Map<String, Object> settings = applicationConfigs.originals();
+        settings.putAll(storeSettings);
+        return Optional.ofNullable(StoreSettings.dslStores(settings));
     }
 
     /** Creates the wrapper of processors. Returns null if there is none. */

@@ -9,7 +9,6 @@ import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.SourceBatch;
-import io.splashdam.engine.runtime.StoreOpener;
 import io.splashdam.engine.runtime.TaskPlan;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
@@ -19,18 +18,15 @@ import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.testing.MemoryLog;
 import io.splashdam.engine.testing.StoredRecord;
+import io.splashdam.engine.testing.TemporaryStores;
 import io.splashdam.engine.testing.UnprocessedRecords;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.engine.topology.WatermarkedSubTopologies;
-import io.splashdam.state.StateBackend;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.StateStore;
-import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionStore;
@@ -103,8 +99,8 @@ public class TopologyTestDriver implements Closeable {
     private final Map<String, BitSet> pipedIn = new HashMap<>(); // by topic: offsets that the test put there itself
     private final SourceBatch batch = new SourceBatch();
     private final DefaultSerdes serdes;
-    private final StoreOpener stores = new InMemory();
     private final UnprocessedRecords unprocessed = new UnprocessedRecords();
+    private final TemporaryStores stores = new InMemory();
     private long nowMs;
 
     /** Creates a driver whose wall clock starts at 0, or at the current time in {@code kafka-streams-test-utils}. */
@@ -536,13 +532,10 @@ public class TopologyTestDriver implements Closeable {
     public void close() {
         engines.forEach(Engine::close);
         globals.close();
+        stores.deleteFiles();
     }
 
-    private final class InMemory implements StoreOpener {
-        @Override
-        public StateBackend open(TaskId task, List<StoreSpec> specs) {
-            return new MemoryBackend(specs.size());
-        }
+    private final class InMemory extends TemporaryStores {
 
         @Override
         public @Nullable SharedStore shared(String store) {

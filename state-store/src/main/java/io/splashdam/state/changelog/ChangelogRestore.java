@@ -1,6 +1,7 @@
 package io.splashdam.state.changelog;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.ExternalStore;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
@@ -9,6 +10,7 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoredHeaders;
 import io.splashdam.state.VersionedStore;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class ChangelogRestore {
     private final KeyValueStore store;
     private final int index;
     private final @Nullable VersionedStore versions;
+    private final @Nullable ExternalStore external;
 
     /** The current key in the format of the store. */
     private final ByteSink stored = new ByteSink(64);
@@ -40,7 +43,10 @@ public final class ChangelogRestore {
         this.progress = progress;
         this.store = stores.store(name);
         this.index = stores.indexOf(name);
-        this.versions = store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(store) : null;
+        this.external = store.external();
+        this.versions = external == null && store.spec().shape().kind() == StoreShape.Kind.VERSIONED
+                ? new VersionedStore(store)
+                : null;
         this.write = stores.restoreWrite();
         this.keys = new KeyCheck(store.spec(), areOldRecordsDeleted);
     }
@@ -104,7 +110,7 @@ public final class ChangelogRestore {
                         + " after offset " + next + " and before " + to + ", but found none");
             }
             next = read;
-            if (write.sizeBytes() >= WRITE_BYTES || (versions != null && store.isFull())) {
+            if (external != null || write.sizeBytes() >= WRITE_BYTES || (versions != null && store.isFull())) {
                 writeUpTo(next);
             }
         }
@@ -132,6 +138,13 @@ public final class ChangelogRestore {
     private void apply(
             long timestampMs, byte[] key, int keyAt, int keyLength, byte[] bytes, int valueAt, int valueLength) {
         records++;
+        if (external != null) {
+            external.restore(
+                    timestampMs,
+                    Arrays.copyOfRange(key, keyAt, keyAt + keyLength),
+                    valueLength < 0 ? null : Arrays.copyOfRange(bytes, valueAt, valueAt + valueLength));
+            return;
+        }
         keys.accept(key, keyAt, keyLength);
         if (versions != null) {
             versions.restore(key, keyAt, keyLength, timestampMs, bytes, valueAt, valueLength);

@@ -5,7 +5,6 @@ import io.splashdam.state.StateCursor;
 import io.splashdam.state.StateWrite;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -84,21 +83,24 @@ public final class MemoryBackend implements StateBackend {
     @Override
     public void close() {}
 
+    /** Seeks the key after the current one at each step, so that the map may change in between. */
     private static final class MapCursor implements StateCursor {
-        private final Iterator<Map.Entry<byte[], byte[]>> entries;
+        private final NavigableMap<byte[], byte[]> map;
+        private boolean hasBegun;
         private byte[] key = {};
         private byte[] value = {};
 
         MapCursor(NavigableMap<byte[], byte[]> map) {
-            entries = new ArrayList<>(map.entrySet()).iterator();
+            this.map = map;
         }
 
         @Override
         public boolean next() {
-            if (!entries.hasNext()) {
+            Map.Entry<byte[], byte[]> entry = hasBegun ? map.higherEntry(key) : map.firstEntry();
+            if (entry == null) {
                 return false;
             }
-            Map.Entry<byte[], byte[]> entry = entries.next();
+            hasBegun = true;
             key = entry.getKey();
             value = entry.getValue();
             return true;

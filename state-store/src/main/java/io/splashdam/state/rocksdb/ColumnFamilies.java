@@ -43,7 +43,8 @@ final class ColumnFamilies {
     }
 
     private void add(byte[] name, RocksOptions options) {
-        byName.putIfAbsent(new String(name, StandardCharsets.UTF_8), new ColumnFamilyDescriptor(name, options.store));
+        byName.putIfAbsent(
+                new String(name, StandardCharsets.UTF_8), new ColumnFamilyDescriptor(name, options.family(name)));
     }
 
     List<ColumnFamilyDescriptor> descriptors() {

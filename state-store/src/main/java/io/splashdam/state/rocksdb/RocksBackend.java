@@ -7,6 +7,7 @@ import io.splashdam.state.StateException;
 import io.splashdam.state.StateWrite;
 import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -105,8 +107,28 @@ public final class RocksBackend implements StateBackend {
      */
     public static RocksBackend open(
             Path directory, List<StoreSpec> specs, List<StoreFormat> formats, RocksMemory memory) {
+        return open(directory, specs, formats, memory, null);
+    }
+
+    /**
+     * Opens the database like {@link #open(Path, List, List, RocksMemory)}, with options of the application.
+     *
+     * @param tuning called once for each store; null to keep the default options
+     */
+    public static RocksBackend open(
+            Path directory,
+            List<StoreSpec> specs,
+            List<StoreFormat> formats,
+            RocksMemory memory,
+            @Nullable Supplier<StoreTuning> tuning) {
         RocksOptions options = new RocksOptions(memory);
         try {
+            if (tuning != null) {
+                // A companion has no name that the application knows.
+                specs.stream()
+                        .filter(spec -> !(spec.type() instanceof StoreType.Companion))
+                        .forEach(spec -> options.tune(spec.name(), tuning.get()));
+            }
             Files.createDirectories(directory);
             DatabaseFailure.checkNotDamaged(directory);
             ColumnFamilies families = new ColumnFamilies(directory, specs, options);
@@ -285,7 +307,7 @@ public final class RocksBackend implements StateBackend {
             database.dropColumnFamily(families[store]);
             handles.remove(families[store]);
             families[store].close();
-            families[store] = database.createColumnFamily(new ColumnFamilyDescriptor(name, options.store));
+            families[store] = database.createColumnFamily(new ColumnFamilyDescriptor(name, options.family(name)));
             handles.add(families[store]);
         } catch (RocksDBException e) {
             throw DatabaseFailure.whileWriting(

@@ -2,13 +2,18 @@ package io.splashdam.state.rocksdb;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.BuiltinComparator;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.WriteOptions;
 
@@ -22,14 +27,20 @@ final class RocksOptions implements AutoCloseable {
     private static final int MIN_OPEN_FILES = 32;
     private static final int AMPLE_DESCRIPTORS = 65_536;
 
-    final DBOptions database;
-    final ColumnFamilyOptions store;
+    DBOptions database;
+
     final WriteOptions write;
     final ReadOptions read;
     final FlushOptions flush;
     private final BloomFilter bloom;
+    private final RocksMemory memory;
+    private final ColumnFamilyOptions store;
+    private final Map<String, Tuned> tuned = new HashMap<>();
+
+    private record Tuned(StoreTuning tuning, Options given, ColumnFamilyOptions family) {}
 
     RocksOptions(RocksMemory memory) {
+        this.memory = memory;
         bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
         database = new DBOptions()
                 .setCreateIfMissing(true)
@@ -47,15 +58,53 @@ final class RocksOptions implements AutoCloseable {
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setBlockCache(memory.blockCache())
-                        .setBlockSize(BLOCK_BYTES)
-                        .setFilterPolicy(bloom)
-                        .setCacheIndexAndFilterBlocks(true)
-                        .setPinL0FilterAndIndexBlocksInCache(true));
+                .setTableFormatConfig(table());
         write = new WriteOptions().setDisableWAL(true);
         read = new ReadOptions();
         flush = new FlushOptions().setWaitForFlush(true);
+    }
+
+    private BlockBasedTableConfig table() {
+        return new BlockBasedTableConfig()
+                .setBlockCache(memory.blockCache())
+                .setBlockSize(BLOCK_BYTES)
+                .setFilterPolicy(bloom)
+                .setCacheIndexAndFilterBlocks(true)
+                .setPinL0FilterAndIndexBlocksInCache(true);
+    }
+
+    /**
+     * Lets the application change the options of a store. Changes of the options of the database apply to all its
+     * stores. Those on which the format and the recovery depend are set back.
+     */
+    void tune(String name, StoreTuning tuning) {
+        Options given = new Options(database, store).setTableFormatConfig(table());
+        try {
+            tuning.setConfig(name, given);
+        } catch (RuntimeException | Error e) {
+            given.close();
+            throw e;
+        }
+        tuned.put(
+                name,
+                new Tuned(
+                        tuning,
+                        given,
+                        new ColumnFamilyOptions(given).setComparator(BuiltinComparator.BYTEWISE_COMPARATOR)));
+        database.close();
+        database = new DBOptions(given)
+                .setCreateIfMissing(true)
+                .setCreateMissingColumnFamilies(true)
+                .setErrorIfExists(false)
+                .setAtomicFlush(true);
+        // With a prefix extractor, an iterator would otherwise end at the end of its prefix.
+        read.setTotalOrderSeek(true);
+    }
+
+    /** Returns the options of a column family. */
+    ColumnFamilyOptions family(byte[] name) {
+        Tuned found = tuned.get(new String(name, StandardCharsets.UTF_8));
+        return found == null ? store : found.family();
     }
 
     /**
@@ -77,5 +126,11 @@ final class RocksOptions implements AutoCloseable {
         database.close();
         store.close();
         bloom.close();
+        tuned.forEach((name, each) -> {
+            each.family().close();
+            try (Options given = each.given()) {
+                each.tuning().close(name, given);
+            }
+        });
     }
 }

@@ -11,11 +11,11 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
-import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.TaskId;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,17 @@ final class AppStores implements StoreOpener {
 
     @Override
     public StateBackend open(TaskId task, List<StoreSpec> specs) {
-        return config.store() == StoreKind.IN_MEMORY ? new MemoryBackend(specs.size()) : databases.open(task, specs);
+        return databases.open(task, specs);
+    }
+
+    @Override
+    public Path directory(TaskId task) {
+        return directory.task(task);
+    }
+
+    @Override
+    public boolean isInMemoryByDefault() {
+        return config.store() == StoreKind.IN_MEMORY;
     }
 
     @Override

@@ -4,9 +4,7 @@ import io.splashdam.engine.metrics.ThreadState;
 import io.splashdam.engine.runtime.StreamThread;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
-import io.splashdam.engine.stores.StoreAccess;
 import io.splashdam.engine.stores.StoreViews;
-import io.splashdam.engine.stores.ValueForm;
 import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.KeyValueStore;
@@ -86,14 +84,12 @@ final class LocalPartitions {
     }
 
     private StateStore view(SharedStore partition) {
-        return StoreViews.of(
-                StoreAccess.ofShared(
-                        spec,
-                        partition,
-                        keys,
-                        values,
-                        app.topology().storeSerdes(spec.name()).windowSizeMs()),
-                ValueForm.of(spec));
+        return StoreViews.ofShared(
+                spec,
+                partition,
+                keys,
+                values,
+                app.topology().storeSerdes(spec.name()).windowSizeMs());
     }
 
     private final class Global implements SharedStore {

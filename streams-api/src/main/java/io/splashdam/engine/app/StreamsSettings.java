@@ -5,6 +5,7 @@ import io.splashdam.config.NumericSetting;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.stores.QuerySettings;
+import io.splashdam.engine.stores.StoreSettings;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
@@ -68,6 +69,7 @@ public final class StreamsSettings {
             "cache.max.bytes.buffering",
             "application.server",
             "built.in.metrics.version",
+            "rocksdb.config.setter",
             "state.server.login.required",
             // Not used with an embedded broker.
             "bootstrap.servers");
@@ -89,7 +91,6 @@ public final class StreamsSettings {
             "rack.aware.assignment.strategy",
             "rack.aware.assignment.tags",
             "rack.aware.assignment.traffic_cost",
-            "rocksdb.config.setter",
             "state.cleanup.delay.ms",
             "state.cleanup.dir.max.age.ms",
             "statestore.uncommitted.max.bytes",
@@ -211,15 +212,17 @@ public final class StreamsSettings {
 
     /** Parses the store type from {@code dsl.store.suppliers.class} or the older {@code default.dsl.store}. */
     private StoreKind store(StoreKind byDefault) {
-        String key =
-                settings.containsKey("dsl.store.suppliers.class") ? "dsl.store.suppliers.class" : "default.dsl.store";
-        String text = settings.getOrDefault(key, byDefault.name());
-        return switch (text.substring(text.lastIndexOf('$') + 1).toLowerCase(Locale.ROOT)) {
-            case "rocksdb", "rocksdbdslstoresuppliers" -> StoreKind.ROCKSDB;
-            case "in_memory", "inmemorydslstoresuppliers" -> StoreKind.IN_MEMORY;
+        StoreSettings.check(asGiven);
+        String suppliers = settings.get("dsl.store.suppliers.class");
+        if (suppliers != null) {
+            return suppliers.endsWith("$InMemoryDslStoreSuppliers") ? StoreKind.IN_MEMORY : StoreKind.ROCKSDB;
+        }
+        String text = settings.getOrDefault("default.dsl.store", byDefault.name());
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "rocksdb" -> StoreKind.ROCKSDB;
+            case "in_memory" -> StoreKind.IN_MEMORY;
             default ->
-                throw new IllegalArgumentException(
-                        key + "=" + text + ": expected rocksDB or in_memory, or one of BuiltInDslStoreSuppliers");
+                throw new IllegalArgumentException("default.dsl.store=" + text + ": expected rocksDB or in_memory");
         };
     }
 

@@ -4,6 +4,7 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.ConfigSetters;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.DamagedStateException;
@@ -45,7 +46,7 @@ final class TaskDatabases {
         RocksMemory memory = RocksMemory.shared(config.stateMemoryBytes());
         List<StoreFormat> formats = specs.stream().map(this::storeFormat).toList();
         try {
-            return RocksBackend.open(directory.task(task), specs, formats, memory);
+            return RocksBackend.open(directory.task(task), specs, formats, memory, ConfigSetters.of(config.given()));
         } catch (DamagedStateException e) {
             Path aside = directory.moveAside(task);
             log.warn(
@@ -57,7 +58,7 @@ final class TaskDatabases {
                             ? "deleted them, since the disk has no space for a copy"
                             : "moved them to " + aside + ", which can be deleted",
                     consequences(task, specs));
-            return RocksBackend.open(directory.task(task), specs, formats, memory);
+            return RocksBackend.open(directory.task(task), specs, formats, memory, ConfigSetters.of(config.given()));
         }
     }
 

@@ -8,7 +8,7 @@ import io.splashdam.engine.operator.WatermarkSource;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
 import io.splashdam.engine.processor.ProcessorWrapping;
-import io.splashdam.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.engine.stores.AddedStore;
 import io.splashdam.engine.topology.EditableGraph;
 import io.splashdam.engine.topology.OperatorSpec;
 import io.splashdam.engine.topology.ProcessorNode;
@@ -55,7 +55,7 @@ public final class Graph {
     private final Map<Object, SourceNode> streamSources = new HashMap<>(); // by their topics, or what makes a pattern
     private final Map<String, String> behindSource = new HashMap<>(); // of sources with watermarks
 
-    private final Map<String, BuiltInStoreBuilder<?>> added = new HashMap<>();
+    private final Map<String, AddedStore> added = new HashMap<>();
 
     /** The nodes before a left or outer join. Stream threads read it when they create tasks. */
     private final Set<String> beforeLeftJoins = ConcurrentHashMap.newKeySet();
@@ -204,18 +204,18 @@ public final class Graph {
 
     /** Adds a store, once even where several processors bring the same one. */
     public void addStore(StoreBuilder<?> store) {
-        BuiltInStoreBuilder<?> builtIn = BuiltInStoreBuilder.of(store);
-        BuiltInStoreBuilder<?> present = added.putIfAbsent(store.name(), builtIn);
-        if (present == null || !present.isSame(builtIn)) {
-            builder.addStore(builtIn.spec(), builtIn.serdes());
+        AddedStore next = AddedStore.of(store);
+        AddedStore present = added.putIfAbsent(store.name(), next);
+        if (present == null || !present.isSame(next)) {
+            builder.addStore(next.spec(), next.serdes());
         }
     }
 
     /** A store that the whole application asks, and a processor fills from a topic. */
     public void addGlobal(StoreBuilder<?> store, SourceNode source, String processorName, OperatorSpec operator) {
         builder.addGlobal(
-                BuiltInStoreBuilder.of(store).spec().withLogging(false),
-                BuiltInStoreBuilder.of(store).serdes(),
+                AddedStore.of(store).spec().withLogging(false),
+                AddedStore.of(store).serdes(),
                 source,
                 new ProcessorNode(processorName, List.of(source.name()), operator, List.of(store.name())));
     }

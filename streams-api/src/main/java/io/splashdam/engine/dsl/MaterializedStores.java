@@ -1,9 +1,16 @@
 package io.splashdam.engine.dsl;
 
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.StoreTypes;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.streams.DslStoreFormat;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.DslKeyValueParams;
+import io.splashdam.streams.state.DslSessionParams;
+import io.splashdam.streams.state.DslWindowParams;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Serde;
@@ -14,9 +21,48 @@ import org.jspecify.annotations.Nullable;
 public final class MaterializedStores {
     private MaterializedStores() {}
 
-    /** Returns the specification with the settings of the changelog. */
+    /** Returns the specification of a key-value store with its type and the settings of the changelog. */
     static StoreSpec logged(Materialized<?, ?, ?> how, StoreSpec spec) {
-        return spec.withLogging(how.isLogged()).withChangelogConfig(how.isLogged() ? how.changelogConfig() : Map.of());
+        return logged(how, spec, keyValueType(how, spec.name()));
+    }
+
+    /** Returns the specification of a window store with its type and the settings of the changelog. */
+    static StoreSpec ofWindows(
+            Materialized<?, ?, ?> how, StoreSpec spec, long sizeMs, boolean isSliding, EmitStrategy emit) {
+        DslWindowParams params = new DslWindowParams(
+                spec.name(),
+                Duration.ofMillis(spec.shape().retentionMs()),
+                Duration.ofMillis(sizeMs),
+                false,
+                emit,
+                isSliding,
+                DslStoreFormat.TIMESTAMPED);
+        return logged(
+                how,
+                spec,
+                StoreTypes.ofDsl(how.storeSupplier(), how.storeType(), suppliers -> suppliers.windowStore(params)));
+    }
+
+    /** Returns the specification of a session store with its type and the settings of the changelog. */
+    static StoreSpec ofSessions(Materialized<?, ?, ?> how, StoreSpec spec, EmitStrategy emit) {
+        DslSessionParams params =
+                new DslSessionParams(spec.name(), Duration.ofMillis(spec.shape().retentionMs()), emit);
+        return logged(
+                how,
+                spec,
+                StoreTypes.ofDsl(how.storeSupplier(), how.storeType(), suppliers -> suppliers.sessionStore(params)));
+    }
+
+    /** Returns the type of a key-value store. */
+    public static StoreType keyValueType(Materialized<?, ?, ?> how, String store) {
+        DslKeyValueParams params = new DslKeyValueParams(store, DslStoreFormat.TIMESTAMPED);
+        return StoreTypes.ofDsl(how.storeSupplier(), how.storeType(), suppliers -> suppliers.keyValueStore(params));
+    }
+
+    private static StoreSpec logged(Materialized<?, ?, ?> how, StoreSpec spec, StoreType type) {
+        return spec.withType(type)
+                .withLogging(how.isLogged())
+                .withChangelogConfig(how.isLogged() ? how.changelogConfig() : Map.of());
     }
 
     /**

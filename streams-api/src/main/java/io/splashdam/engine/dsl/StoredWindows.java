@@ -4,6 +4,7 @@ import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.operator.window.WindowedChanges;
 import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
@@ -26,7 +27,15 @@ record StoredWindows<K, A>(
 
     StoreSpec spec() {
         long retentionMs = MaterializedStores.retentionMs(materialized, windows.neededMs(), name, windows.needs());
-        return MaterializedStores.logged(materialized, windows.spec(name, retentionMs, changes.emit()));
+        StoreSpec spec = windows.spec(name, retentionMs, changes.emit());
+        return spec.shape().kind() == StoreShape.Kind.SESSION
+                ? MaterializedStores.ofSessions(materialized, spec, changes.emit())
+                : MaterializedStores.ofWindows(
+                        materialized,
+                        spec,
+                        serdes().windowSizeMs(),
+                        windows instanceof WindowCut.Sliding,
+                        changes.emit());
     }
 
     StoreSerdes serdes() {

@@ -5,20 +5,25 @@ import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.join.JoinBuffer;
 import io.splashdam.engine.operator.join.SelfJoin;
 import io.splashdam.engine.operator.join.StreamStreamJoin;
-import io.splashdam.engine.stores.BuiltInSuppliers;
+import io.splashdam.engine.stores.StoreTypes;
 import io.splashdam.engine.topology.EditableGraph;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.DslStoreFormat;
 import io.splashdam.streams.errors.StreamsException;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import io.splashdam.streams.state.DslWindowParams;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -166,6 +171,14 @@ final class StreamStreamJoins<K, V1, V2, R> {
         if (supplier != null) {
             name = checkedName(supplier);
         }
+        DslWindowParams params = new DslWindowParams(
+                name,
+                Duration.ofMillis(windows.size() + windows.gracePeriodMs()),
+                Duration.ofMillis(windows.size()),
+                true,
+                EmitStrategy.onWindowUpdate(),
+                false,
+                DslStoreFormat.PLAIN);
         graph.builder()
                 .addStore(
                         new StoreSpec(
@@ -173,6 +186,8 @@ final class StreamStreamJoins<K, V1, V2, R> {
                                         ValueLayout.PLAIN,
                                         how.isLogged(),
                                         StoreShape.window(windows.size() + windows.gracePeriodMs(), true))
+                                .withType(StoreTypes.ofDsl(
+                                        supplier, how.storeType(), suppliers -> suppliers.windowStore(params)))
                                 .withChangelogConfig(how.changelogConfig()),
                         new StoreSerdes(keys, values));
         return new JoinBuffer.Side(name, keys, values);
@@ -187,7 +202,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
             throw new StreamsException("The window size and retention of store " + supplier.name() + " do not match "
                     + windows + "; the retention must be the size plus the grace period");
         }
-        return BuiltInSuppliers.checked(supplier).name();
+        return supplier.name();
     }
 
     private String addWaiting(String leftGenerated, @Nullable Serde<K> keys, JoinBuffer.Side left) {
@@ -200,6 +215,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
         graph.builder()
                 .addStore(
                         new StoreSpec(name + "-store", ValueLayout.PLAIN, how.isLogged())
+                                .withType(new StoreType.Companion(left.store()))
                                 .withChangelogConfig(how.changelogConfig()),
                         new StoreSerdes(keys, left.valueSerde()));
         return name + "-store";

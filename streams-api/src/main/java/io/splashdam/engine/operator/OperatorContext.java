@@ -4,6 +4,7 @@ import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.StreamsMetrics;
+import java.io.File;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
@@ -20,6 +21,9 @@ public interface OperatorContext {
 
     /** Returns the settings of the application as they were given. */
     Map<String, Object> appConfigs();
+
+    /** Returns the directory of the task, which need not exist. */
+    File stateDir();
 
     /** Returns the metrics of the application. */
     StreamsMetrics metrics();

@@ -11,6 +11,7 @@ import io.splashdam.streams.processor.api.FixedKeyRecord;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.processor.api.RecordMetadata;
+import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -27,6 +28,11 @@ record FixedKeyContext(ProcessorContext<Object, Object> context) implements Fixe
     @Override
     public <K, V> void forward(FixedKeyRecord<K, V> record, String childName) {
         context.forward(plain(record), childName);
+    }
+
+    @Override
+    public File stateDir() {
+        return context.stateDir();
     }
 
     @Override

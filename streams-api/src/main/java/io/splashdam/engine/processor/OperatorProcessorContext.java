@@ -9,6 +9,7 @@ import io.splashdam.engine.operator.StoreExpiry;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.DirectStore;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
 import io.splashdam.state.Expiry;
@@ -23,6 +24,7 @@ import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.processor.api.RecordMetadata;
+import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,12 +38,14 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** What a processor sees of its task. Owned by the task's thread; for those who show it to the user in another form, too. */
-public final class OperatorProcessorContext implements ProcessorContext<Object, Object> {
+public final class OperatorProcessorContext implements ProcessorContext<Object, Object>, DirectStore.Caller {
     private final OperatorContext context;
     private final Output output;
     private final TaskProgress taskProgress;
     private final Map<String, StateStore> stores = new HashMap<>();
     private final List<StoreExpiry> expiring = new ArrayList<>();
+    private final List<DirectStore> direct = new ArrayList<>();
+    private long timestampMs;
     private boolean isInRecord;
     private @Nullable Headers headers;
     private int origin = OperatorFailure.NO_ORIGIN;
@@ -56,6 +60,10 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     public void begin(RecordBatch in, int row) {
         isInRecord = true;
         origin = in.origin(row);
+        timestampMs = in.timestampMs(row);
+        for (int i = 0; i < direct.size(); i++) {
+            direct.get(i).setCaller(this);
+        }
         for (int i = 0; i < expiring.size(); i++) {
             expiring.get(i).advanceTo(in.timestampMs(row));
         }
@@ -113,6 +121,16 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         batch.endRow(record.timestamp(), origin);
         batch.setLastHeaders(List.of(record.headers().toArray()));
         return batch;
+    }
+
+    @Override
+    public File stateDir() {
+        File directory = context.stateDir();
+        if (!directory.mkdirs() && !directory.isDirectory()) {
+            throw new StreamsException(
+                    "The directory " + directory + " cannot be created; set state.dir to a writable directory");
+        }
+        return directory;
     }
 
     @Override
@@ -180,6 +198,10 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     private KeyValueStore store(String name) {
         KeyValueStore store = context.store(name);
+        if (store.external() instanceof DirectStore own) {
+            direct.add(own);
+            own.setCaller(this);
+        }
         Expiry expiry = store.expiry();
         if (expiry != null) {
             expiring.add(new StoreExpiry(context, store, expiry));
@@ -220,5 +242,10 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     @Override
     public long currentStreamTimeMs() {
         return taskProgress.streamTimeMs();
+    }
+
+    @Override
+    public long currentTimestampMs() {
+        return isInRecord ? timestampMs : currentStreamTimeMs();
     }
 }

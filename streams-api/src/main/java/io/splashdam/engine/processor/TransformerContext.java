@@ -11,10 +11,12 @@ import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.ProcessorContext;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
+import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.To;
 import io.splashdam.streams.processor.api.RecordMetadata;
+import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -123,6 +125,11 @@ public final class TransformerContext implements ProcessorContext {
     }
 
     @Override
+    public File stateDir() {
+        return context.stateDir();
+    }
+
+    @Override
     public StreamsMetrics metrics() {
         return context.metrics();
     }
@@ -190,5 +197,11 @@ public final class TransformerContext implements ProcessorContext {
     @Override
     public long currentStreamTimeMs() {
         return context.currentStreamTimeMs();
+    }
+
+    @Override
+    public void register(StateStore store, StateRestoreCallback stateRestoreCallback) {
+        throw new UnsupportedOperationException(
+                "Store " + store.name() + " cannot be added to a running task; add its StoreBuilder to the topology");
     }
 }

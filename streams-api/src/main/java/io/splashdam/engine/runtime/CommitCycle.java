@@ -39,6 +39,7 @@ final class CommitCycle {
     private Runnable drainLocalPartitions = () -> {};
     private int flushStages;
     private Map<TopicPartition, Long> pendingOffsets = Map.of();
+    private boolean hasExternalStores;
     private OutputTransaction.@Nullable PendingCommit pending;
 
     CommitCycle(
@@ -59,11 +60,18 @@ final class CommitCycle {
     void tasks(List<Task> upstreamFirst, Runnable drainLocalPartitions) {
         this.tasks = List.copyOf(upstreamFirst);
         this.drainLocalPartitions = drainLocalPartitions;
+        this.hasExternalStores =
+                tasks.stream().map(Task::stores).anyMatch(stores -> stores != null && stores.hasExternal());
         this.flushStages = tasks.stream().mapToInt(Task::flushStages).max().orElse(0);
     }
 
     List<Task> tasks() {
         return tasks;
+    }
+
+    /** Returns true if a task has a store of the application, whose commit must not include later changes. */
+    boolean hasExternalStores() {
+        return hasExternalStores;
     }
 
     boolean isPending() {

@@ -397,7 +397,7 @@ public final class Engine implements AutoCloseable {
         }
         committing.putAll(nextOffsets);
         taskRunner.onCommitBegun();
-        if (commitCycle.isComplete()) {
+        if (commitCycle.isComplete() || commitCycle.hasExternalStores()) {
             finishCommit();
         }
     }

@@ -3,6 +3,8 @@ package io.splashdam.engine.runtime;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.stores.SharedStore;
+import io.splashdam.engine.stores.own.StoreEnvironment;
+import io.splashdam.engine.stores.own.TaskBackends;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.task.Task;
 import io.splashdam.engine.task.TaskBuilder;
@@ -12,6 +14,7 @@ import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.StreamsMetrics;
@@ -139,9 +142,19 @@ public final class GlobalStores implements AutoCloseable {
     private FilledStore open(SubTopology part, long nowMs) {
         StoreSpec spec = part.stores().get(0);
         String positions = spec.name().equals("positions") ? "offsets" : "positions";
-        List<StoreSpec> specs = List.of(spec, new StoreSpec(positions, ValueLayout.PLAIN, false));
+        List<StoreSpec> specs = List.of(
+                spec,
+                new StoreSpec(positions, ValueLayout.PLAIN, false).withType(new StoreType.Companion(spec.name())));
         TaskId id = new TaskId(part.id(), 0);
-        StateStores stores = new StateStores(specs, opener.open(id, specs), CACHE_BYTES);
+        StoreEnvironment ofStore = TaskStores.environment(
+                applicationId,
+                id,
+                serdes,
+                metrics,
+                store -> topology.storeTopic(applicationId, store),
+                opener,
+                StoreEnvironment.Recovery.ALWAYS_WIPE);
+        StateStores stores = TaskBackends.open(specs, ofStore, persistent -> opener.open(id, persistent), CACHE_BYTES);
         try {
             TaskBuilder.Environment environment = new TaskBuilder.Environment(
                     applicationId,
@@ -158,6 +171,7 @@ public final class GlobalStores implements AutoCloseable {
                     topic -> topic,
                     name -> name,
                     name -> null,
+                    () -> opener.directory(id).toFile(),
                     nowMs,
                     new WakeupSignal());
             Task task = new TaskBuilder(topology, part, 0, environment).build(stores);

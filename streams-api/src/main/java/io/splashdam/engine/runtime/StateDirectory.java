@@ -1,5 +1,6 @@
 package io.splashdam.engine.runtime;
 
+import io.splashdam.engine.stores.own.FileTrees;
 import io.splashdam.failure.FailureText;
 import io.splashdam.streams.processor.TaskId;
 import java.io.IOException;
@@ -11,10 +12,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -208,10 +207,10 @@ public final class StateDirectory implements AutoCloseable {
         try {
             Files.deleteIfExists(directory.resolve(task + POSITION));
             if (Files.exists(aside)) {
-                delete(aside);
+                FileTrees.delete(aside);
             }
             if (Files.getFileStore(directory).getUsableSpace() < sizeBytes(stores)) {
-                delete(stores);
+                FileTrees.delete(stores);
                 return null;
             }
             return Files.move(stores, aside);
@@ -245,20 +244,10 @@ public final class StateDirectory implements AutoCloseable {
     public void clean() {
         try (Stream<Path> tasks = Files.list(directory)) {
             for (Path task : tasks.filter(Files::isDirectory).toList()) {
-                delete(task);
+                FileTrees.delete(task);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("The stores in " + directory + " could not be deleted", e);
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        List<Path> deepestFirst;
-        try (Stream<Path> all = Files.walk(tree)) {
-            deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : deepestFirst) {
-            Files.delete(path);
         }
     }
 

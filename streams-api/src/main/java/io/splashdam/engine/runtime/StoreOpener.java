@@ -6,6 +6,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.streams.processor.TaskId;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,23 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface StoreOpener {
-    /** Opens the backend that contains all stores of a task. */
+    /** Opens the backend that contains the persistent built-in stores of a task. */
     StateBackend open(TaskId task, List<StoreSpec> stores);
+
+    /** Returns the directory of a task, which need not exist. */
+    default Path directory(TaskId task) {
+        throw new UnsupportedOperationException("Task " + task + " has no state directory");
+    }
+
+    /** Returns true if stores are on the heap unless the topology specifies their type. */
+    default boolean isInMemoryByDefault() {
+        return false;
+    }
+
+    /** Returns true if the stores start empty and are never reopened, as in the test driver. */
+    default boolean isTemporary() {
+        return false;
+    }
 
     /** Called when the restoration of a store begins. The returned object is notified of its progress. */
     default RestoreProgress onRestoreStart(TaskId task, String store) {

@@ -130,6 +130,7 @@ final class TaskRunner {
                 this::logTopic,
                 config::changelogTopic,
                 stores::shared,
+                () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,
                 deferred.wakeupSignal());
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);

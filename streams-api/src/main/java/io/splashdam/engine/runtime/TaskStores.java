@@ -1,17 +1,22 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.stores.own.StoreEnvironment;
+import io.splashdam.engine.stores.own.TaskBackends;
+import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.processor.TaskId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the stores of tasks and restores them from their changelogs. Owned by the thread that uses it. */
@@ -66,10 +71,42 @@ final class TaskStores {
     /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */
     @Nullable
     StateStores open(SubTopology part, int partition, long cacheBytes) {
-        return part.stores().isEmpty()
-                ? null
-                : new StateStores(
-                        part.stores(), opener.open(new TaskId(part.id(), partition), part.stores()), cacheBytes);
+        if (part.stores().isEmpty()) {
+            return null;
+        }
+        TaskId task = new TaskId(part.id(), partition);
+        boolean isWiped = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE && !opener.isTemporary();
+        StoreEnvironment environment = environment(
+                config.applicationId(),
+                task,
+                config.serdes(),
+                config.metrics(),
+                config::changelogTopic,
+                opener,
+                isWiped ? StoreEnvironment.Recovery.WIPE : StoreEnvironment.Recovery.REPLAY);
+        return TaskBackends.open(part.stores(), environment, specs -> opener.open(task, specs), cacheBytes);
+    }
+
+    static StoreEnvironment environment(
+            String applicationId,
+            TaskId task,
+            DefaultSerdes serdes,
+            StreamsMetrics metrics,
+            UnaryOperator<String> topic,
+            StoreOpener opener,
+            StoreEnvironment.Recovery recovery) {
+        String user = "a store of task " + task;
+        return new StoreEnvironment(
+                applicationId,
+                task,
+                serdes.appConfigs(),
+                () -> serdes.key(user, null),
+                () -> serdes.value(user, null),
+                metrics,
+                topic,
+                () -> opener.directory(task),
+                opener.isInMemoryByDefault(),
+                recovery);
     }
 
     /**

@@ -38,7 +38,9 @@ final class BuiltInQueries {
             int partition = input == null ? 0 : input.partition();
             QueryResult<R> outcome;
             if (plan.isEmpty()) {
-                outcome = QueryResult.forUnknownQueryType(query, view);
+                outcome = store.external() instanceof DirectStore own
+                        ? own.query(query, bound, config)
+                        : QueryResult.forUnknownQueryType(query, view);
             } else if (!satisfies(position, bound, partition)) {
                 outcome = QueryResult.notUpToBound(position, bound, partition);
             } else {

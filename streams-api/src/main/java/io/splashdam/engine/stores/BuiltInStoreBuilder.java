@@ -1,42 +1,43 @@
 package io.splashdam.engine.stores;
 
-import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.typed.StoreEntries;
+import io.splashdam.engine.stores.typed.TypedKeyValueStore;
+import io.splashdam.engine.stores.typed.TypedSessionStore;
+import io.splashdam.engine.stores.typed.TypedVersionedStore;
+import io.splashdam.engine.stores.typed.TypedWindowStore;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.ConnectedStoreProvider;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.state.SessionStore;
 import io.splashdam.streams.state.StoreBuilder;
 import io.splashdam.streams.state.StoreSupplier;
+import io.splashdam.streams.state.VersionedBytesStore;
+import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.kafka.common.utils.Bytes;
 
 /** Implements {@link StoreBuilder}. Owned by the thread that builds the topology. */
 public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBuilder<T> {
+    private final StoreSupplier<?> supplier;
     private final StoreSerdes serdes;
     private StoreSpec spec;
 
     /** Creates a builder for a store with a changelog. */
     public BuiltInStoreBuilder(StoreSupplier<?> supplier, ValueLayout layout, StoreShape shape, StoreSerdes serdes) {
-        this.spec = new StoreSpec(BuiltInSuppliers.checked(supplier).name(), layout, true, shape);
+        this.supplier = Objects.requireNonNull(supplier, "supplier cannot be null");
+        this.spec = new StoreSpec(supplier.name(), layout, true, shape)
+                .withType(
+                        supplier instanceof BuiltInSuppliers.BuiltIn
+                                ? StoreTypes.of(supplier)
+                                : new StoreTypes.Built(this));
         this.serdes = serdes;
-    }
-
-    /**
-     * Returns the builder as an instance of this class.
-     *
-     * @throws TopologyException if it has another class
-     */
-    public static BuiltInStoreBuilder<?> of(StoreBuilder<?> builder) {
-        if (Objects.requireNonNull(builder, "storeBuilder cannot be null") instanceof BuiltInStoreBuilder<?> builtIn) {
-            return builtIn;
-        }
-        throw new TopologyException("store " + builder.name() + " comes from "
-                + builder.getClass().getName() + ", but only the builders of the class Stores are supported");
     }
 
     /** Returns the stores that a supplier of processors provides. */
@@ -54,12 +55,46 @@ public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBui
         return serdes;
     }
 
-    /** Returns true if both builders are known to describe the same store. */
-    public boolean isSame(BuiltInStoreBuilder<?> other) {
-        return spec.equals(other.spec)
-                && serdes.windowSizeMs() == other.serdes.windowSizeMs()
-                && Codecs.isSame(serdes.key(), other.serdes.key())
-                && Codecs.isSame(serdes.value(), other.serdes.value());
+    @Override
+    // The method of Stores that has created this builder determines both types.
+    @SuppressWarnings("unchecked")
+    public T build() {
+        if (spec.shape().isExpiring()) {
+            throw new UnsupportedOperationException("Store " + name()
+                    + " has a time to live, which works in a topology only; test it with TopologyTestDriver");
+        }
+        if (spec.layout().hasHeaders()) {
+            throw new UnsupportedOperationException(
+                    "Store " + name()
+                            + " has headers, which works only in a topology and with a persistent or in-memory store of the class Stores");
+        }
+        StoreShape.Kind kind = spec.shape().kind();
+        var store = new StoreEntries.StoreDescription(
+                name(),
+                serdes.key(),
+                serdes.value(),
+                spec.layout() == ValueLayout.TIMESTAMPED && kind != StoreShape.Kind.VERSIONED,
+                spec.isLogged());
+        StateStore bytes = supplier.get();
+        return (T)
+                switch (kind) {
+                    case KEY_VALUE -> TypedKeyValueStore.of((KeyValueStore<Bytes, byte[]>) bytes, store);
+                    case WINDOW ->
+                        TypedWindowStore.of(
+                                (WindowStore<Bytes, byte[]>) bytes,
+                                store,
+                                spec.shape().retainsDuplicates());
+                    case SESSION -> new TypedSessionStore<>((SessionStore<Bytes, byte[]>) bytes, store);
+                    case VERSIONED -> new TypedVersionedStore<>(versioned(bytes), store);
+                };
+    }
+
+    private static VersionedBytesStore versioned(StateStore bytes) {
+        if (bytes instanceof VersionedBytesStore versioned) {
+            return versioned;
+        }
+        throw new IllegalStateException(
+                "VersionedBytesStoreSupplier.get() must return an instance of VersionedBytesStore");
     }
 
     @Override
@@ -97,6 +132,10 @@ public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBui
         if (spec.shape().kind() != StoreShape.Kind.KEY_VALUE) {
             throw new IllegalArgumentException(
                     "The entries of store " + spec.name() + " end by its retention; leave withTtl out");
+        }
+        if (!(supplier instanceof BuiltInSuppliers.BuiltIn)) {
+            throw new IllegalArgumentException("Store " + spec.name()
+                    + " cannot have a time to live; use a persistent or in-memory store of the class Stores");
         }
         if (!spec.layout().hasTimestamp()) {
             throw new IllegalArgumentException("The entries of store " + spec.name()

@@ -1,46 +1,70 @@
 package io.splashdam.engine.stores;
 
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.state.KeyValueBytesStoreSupplier;
+import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionBytesStoreSupplier;
+import io.splashdam.streams.state.SessionStore;
 import io.splashdam.streams.state.StoreSupplier;
 import io.splashdam.streams.state.VersionedBytesStoreSupplier;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
+import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
 import java.util.Objects;
+import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the implementations of {@link StoreSupplier}. */
 public final class BuiltInSuppliers {
     private BuiltInSuppliers() {}
 
-    /**
-     * Returns the supplier if it is one of these.
-     *
-     * @throws TopologyException if it has another class
-     */
-    public static <S extends StoreSupplier<?>> S checked(S supplier) {
-        Objects.requireNonNull(supplier, "supplier cannot be null");
-        if (supplier.getClass().getEnclosingClass() != BuiltInSuppliers.class) {
-            throw new TopologyException("store " + supplier.name() + " comes from "
-                    + supplier.getClass().getName() + ", but only the stores of the class Stores are supported");
+    /** Specifies where a store keeps its entries. */
+    public enum Storage {
+        /** On disk. */
+        PERSISTENT,
+        /** On disk, in a store of bytes that accepts timestamps. */
+        TIMESTAMPED,
+        /** On the heap. */
+        IN_MEMORY;
+
+        private boolean isPersistent() {
+            return this != IN_MEMORY;
         }
-        return supplier;
+
+        private String scope(String suffix) {
+            return (isPersistent() ? "rocksdb" : "in-memory") + suffix;
+        }
+    }
+
+    /** Is implemented by the suppliers whose stores a task opens itself, without {@link StoreSupplier#get}. */
+    interface BuiltIn {
+        Storage storage();
     }
 
     /** Describes a key-value store. */
-    public record KeyValues(String name) implements KeyValueBytesStoreSupplier {
+    public record KeyValues(String name, Storage storage) implements KeyValueBytesStoreSupplier, BuiltIn {
         /** Checks the name. */
         public KeyValues {
             Objects.requireNonNull(name, "name cannot be null");
+        }
+
+        @Override
+        public KeyValueStore<Bytes, byte[]> get() {
+            return storage == Storage.TIMESTAMPED
+                    ? new KeyValueBytesStore.Timestamped(name)
+                    : new KeyValueBytesStore(name, storage.isPersistent());
+        }
+
+        @Override
+        public String metricsScope() {
+            return storage.scope("");
         }
     }
 
     /** Describes a versioned store. */
     public record Versioned(
             String name, long historyRetentionMs, @Nullable Duration segmentInterval)
-            implements VersionedBytesStoreSupplier {
+            implements VersionedBytesStoreSupplier, BuiltIn {
         /** Checks the durations. */
         public Versioned {
             Objects.requireNonNull(name, "name cannot be null");
@@ -54,6 +78,21 @@ public final class BuiltInSuppliers {
             }
         }
 
+        @Override
+        public Storage storage() {
+            return Storage.TIMESTAMPED;
+        }
+
+        @Override
+        public KeyValueStore<Bytes, byte[]> get() {
+            return new VersionsBytesStore(name, shape());
+        }
+
+        @Override
+        public String metricsScope() {
+            return storage().scope("");
+        }
+
         /** Returns the layout of the store's keys. */
         public StoreShape shape() {
             return segmentInterval == null
@@ -63,8 +102,8 @@ public final class BuiltInSuppliers {
     }
 
     /** Describes a window store. Times are in milliseconds. */
-    public record Windows(String name, long retentionPeriod, long windowSize, boolean retainDuplicates)
-            implements WindowBytesStoreSupplier {
+    public record Windows(String name, Storage storage, long retentionPeriod, long windowSize, boolean retainDuplicates)
+            implements WindowBytesStoreSupplier, BuiltIn {
         /** Checks the durations. */
         public Windows {
             Objects.requireNonNull(name, "name cannot be null");
@@ -83,10 +122,23 @@ public final class BuiltInSuppliers {
         public long segmentIntervalMs() {
             return StoreShape.window(retentionPeriod, retainDuplicates).segmentMs();
         }
+
+        @Override
+        public WindowStore<Bytes, byte[]> get() {
+            return storage == Storage.TIMESTAMPED
+                    ? new WindowBytesStore.Timestamped(this)
+                    : new WindowBytesStore(this, storage.isPersistent());
+        }
+
+        @Override
+        public String metricsScope() {
+            return storage.scope("-window");
+        }
     }
 
     /** Describes a session store. The retention is in milliseconds. */
-    public record Sessions(String name, long retentionPeriod) implements SessionBytesStoreSupplier {
+    public record Sessions(String name, Storage storage, long retentionPeriod)
+            implements SessionBytesStoreSupplier, BuiltIn {
         /** Checks the retention. */
         public Sessions {
             Objects.requireNonNull(name, "name cannot be null");
@@ -99,6 +151,16 @@ public final class BuiltInSuppliers {
         @Override
         public long segmentIntervalMs() {
             return StoreShape.session(retentionPeriod).segmentMs();
+        }
+
+        @Override
+        public SessionStore<Bytes, byte[]> get() {
+            return new SessionBytesStore(this, storage.isPersistent());
+        }
+
+        @Override
+        public String metricsScope() {
+            return storage.scope("-session");
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.splashdam.engine.stores;
 
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.stores.typed.TypedStore;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.processor.StateStore;
+import java.util.Objects;
 import org.apache.kafka.common.IsolationLevel;
 
 /** Creates typed views of stores. */
@@ -17,12 +19,22 @@ public final class StoreViews {
      */
     public static StateStore of(
             KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
-        return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), ValueForm.of(store.spec()), dropped);
+        StateStore direct = DirectStore.of(store);
+        return direct != null
+                ? direct
+                : of(
+                        StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs),
+                        ValueForm.of(store.spec()),
+                        dropped);
     }
 
     /** Returns a view like {@link #of}, but of the values alone. */
     public static StateStore plain(
             KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+        StateStore direct = DirectStore.of(store);
+        if (direct != null) {
+            return direct instanceof TypedStore<?, ?, ?> typed ? typed.withoutTimestamps() : direct;
+        }
         return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), ValueForm.PLAIN, dropped);
     }
 
@@ -30,12 +42,26 @@ public final class StoreViews {
     public static StateStore timestamped(
             KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
         ValueForm form = store.spec().layout().hasTimestamp() ? ValueForm.TIMESTAMPED : ValueForm.PLAIN;
-        return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), form, dropped);
+        StateStore direct = DirectStore.of(store);
+        return direct != null
+                ? direct
+                : of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), form, dropped);
     }
 
-    /** Returns the view of a global store that processors get. */
+    /** Returns the view for other threads than the store's own. Processors get it for a global store. */
     public static StateStore ofShared(SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs) {
-        StoreSpec spec = shared.read(KeyValueStore::spec);
+        return ofShared(shared.read(KeyValueStore::spec), shared, keySerde, valueSerde, windowSizeMs);
+    }
+
+    /**
+     * Returns such a view of a store whose specification is known. It is the application's own store if the engine
+     * cannot read that.
+     */
+    public static StateStore ofShared(
+            StoreSpec spec, SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs) {
+        if (StoreTypes.isOpaque(spec)) {
+            return shared.read(store -> Objects.requireNonNull(DirectStore.of(store)));
+        }
         return of(StoreAccess.ofShared(spec, shared, keySerde, valueSerde, windowSizeMs), ValueForm.of(spec));
     }
 

@@ -332,6 +332,7 @@ public final class Task implements AutoCloseable {
     public int writeChangelogs() {
         int changes = 0;
         if (stores != null) {
+            stores.writeThrough();
             for (KeyValueStore store : stores.all()) {
                 Outputs.TopicOutput changelog = changelogs.get(store.name());
                 if (changelog != null) {

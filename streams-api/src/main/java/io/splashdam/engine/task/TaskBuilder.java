@@ -35,6 +35,7 @@ import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -72,6 +73,7 @@ public final class TaskBuilder {
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param changelogTopic returns the name of a store's changelog
      * @param shared returns a global store by its name, or null if there is none
+     * @param stateDir returns the directory of the task, which need not exist
      * @param nowMs the wall-clock time in milliseconds since 1970
      * @param thread the thread that runs the task
      */
@@ -86,6 +88,7 @@ public final class TaskBuilder {
             UnaryOperator<String> logTopic,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
+            Supplier<File> stateDir,
             long nowMs,
             TaskThread thread) {}
 
@@ -379,6 +382,11 @@ public final class TaskBuilder {
         @Override
         public Map<String, Object> appConfigs() {
             return environment.serdes().appConfigs();
+        }
+
+        @Override
+        public File stateDir() {
+            return environment.stateDir().get();
         }
 
         @Override

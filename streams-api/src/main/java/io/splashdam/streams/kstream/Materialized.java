@@ -5,12 +5,17 @@ import io.splashdam.engine.stores.BuiltInSuppliers;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.state.BuiltInDslStoreSuppliers;
+import io.splashdam.streams.state.DslKeyValueParams;
+import io.splashdam.streams.state.DslSessionParams;
 import io.splashdam.streams.state.DslStoreSuppliers;
+import io.splashdam.streams.state.DslWindowParams;
 import io.splashdam.streams.state.KeyValueBytesStoreSupplier;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionBytesStoreSupplier;
 import io.splashdam.streams.state.SessionStore;
 import io.splashdam.streams.state.StoreSupplier;
+import io.splashdam.streams.state.VersionedBytesStoreSupplier;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
 import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
@@ -37,6 +42,7 @@ public class Materialized<K, V, S extends StateStore> {
     protected boolean cachingEnabled = true;
     protected Map<String, String> topicConfig = Map.of();
     protected @Nullable Duration retention;
+    protected @Nullable DslStoreSuppliers dslStoreSuppliers;
     private StoreShape shape = StoreShape.KEY_VALUE;
 
     /** The built-in types of stores. */
@@ -44,7 +50,26 @@ public class Materialized<K, V, S extends StateStore> {
         /** Stores on disk. */
         ROCKS_DB,
         /** Stores on the heap. */
-        IN_MEMORY
+        IN_MEMORY;
+
+        @Override
+        public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {
+            return suppliers().keyValueStore(params);
+        }
+
+        @Override
+        public WindowBytesStoreSupplier windowStore(DslWindowParams params) {
+            return suppliers().windowStore(params);
+        }
+
+        @Override
+        public SessionBytesStoreSupplier sessionStore(DslSessionParams params) {
+            return suppliers().sessionStore(params);
+        }
+
+        private DslStoreSuppliers suppliers() {
+            return this == ROCKS_DB ? BuiltInDslStoreSuppliers.ROCKS_DB : BuiltInDslStoreSuppliers.IN_MEMORY;
+        }
     }
 
     private Materialized() {}
@@ -59,6 +84,7 @@ public class Materialized<K, V, S extends StateStore> {
         cachingEnabled = other.cachingEnabled;
         topicConfig = other.topicConfig;
         retention = other.retention;
+        dslStoreSuppliers = other.dslStoreSuppliers;
         shape = other.shape;
     }
 
@@ -74,19 +100,23 @@ public class Materialized<K, V, S extends StateStore> {
     }
 
     /**
-     * Specifies a key-value store from {@code Stores}. With a versioned store, joins see the value that was valid at
+     * Specifies a key-value store. With a versioned store, joins see the value that was valid at
      * the timestamp of a record (KIP-914).
      */
     public static <K, V> Materialized<K, V, KeyValueStore<Bytes, byte[]>> as(KeyValueBytesStoreSupplier supplier) {
         Materialized<K, V, KeyValueStore<Bytes, byte[]>> created = of(supplier);
         if (supplier instanceof BuiltInSuppliers.Versioned versioned) {
             created.shape = versioned.shape();
+        } else if (supplier instanceof VersionedBytesStoreSupplier) {
+            throw new TopologyException("the versioned store " + supplier.name() + " comes from "
+                    + supplier.getClass().getName()
+                    + ", which only processors can use; use Stores.persistentVersionedKeyValueStore for a table");
         }
         return created;
     }
 
     /**
-     * Specifies a window store from {@code Stores}.
+     * Specifies a window store.
      *
      * @throws IllegalArgumentException if it retains duplicates
      */
@@ -99,22 +129,20 @@ public class Materialized<K, V, S extends StateStore> {
         return created.withRetention(Duration.ofMillis(supplier.retentionPeriod()));
     }
 
-    /** Specifies a session store from {@code Stores}. */
+    /** Specifies a session store. */
     public static <K, V> Materialized<K, V, SessionStore<Bytes, byte[]>> as(SessionBytesStoreSupplier supplier) {
         Materialized<K, V, SessionStore<Bytes, byte[]>> created = of(supplier);
         return created.withRetention(Duration.ofMillis(supplier.retentionPeriod()));
     }
 
-    /**
-     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
-     * choice is not applied.
-     */
+    /** Specifies the type of the store. */
     public static <K, V, S extends StateStore> Materialized<K, V, S> as(DslStoreSuppliers storeSuppliers) {
         return new Materialized<K, V, S>().withStoreType(storeSuppliers);
     }
 
     private static <K, V, S extends StateStore> Materialized<K, V, S> of(StoreSupplier<S> supplier) {
-        Materialized<K, V, S> created = as(BuiltInSuppliers.checked(supplier).name());
+        Materialized<K, V, S> created =
+                as(Objects.requireNonNull(supplier, "supplier cannot be null").name());
         created.storeSupplier = supplier;
         return created;
     }
@@ -178,11 +206,16 @@ public class Materialized<K, V, S extends StateStore> {
     }
 
     /**
-     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
-     * choice is not applied.
+     * Sets the type of the store, instead of the one that {@code dsl.store.suppliers.class} specifies.
+     *
+     * @throws IllegalArgumentException if this object has a supplier
      */
     public Materialized<K, V, S> withStoreType(DslStoreSuppliers storeSuppliers) {
         Objects.requireNonNull(storeSuppliers, "storeSuppliers cannot be null");
+        if (storeSupplier != null) {
+            throw new IllegalArgumentException("Cannot set store type when store supplier is pre-configured.");
+        }
+        dslStoreSuppliers = storeSuppliers;
         return this;
     }
 
@@ -242,6 +275,16 @@ public class Materialized<K, V, S extends StateStore> {
     /** Returns the retention of windows or sessions, or null for the minimum. */
     public @Nullable Duration retention() {
         return retention;
+    }
+
+    /** Returns the supplier of the store, or null. */
+    public @Nullable StoreSupplier<S> storeSupplier() {
+        return storeSupplier;
+    }
+
+    /** Returns the type of the store, or null for the application's default. */
+    public @Nullable DslStoreSuppliers storeType() {
+        return dslStoreSuppliers;
     }
 
     /** Returns the engine's description of a key-value store. */

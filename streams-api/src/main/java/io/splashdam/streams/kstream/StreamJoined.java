@@ -15,6 +15,9 @@ public class StreamJoined<K, V1, V2> {
     protected final @Nullable Serde<K> keySerde;
     protected final @Nullable Serde<V1> valueSerde;
     protected final @Nullable Serde<V2> otherValueSerde;
+    // Not final, as in Kafka Streams.
+    protected @Nullable DslStoreSuppliers dslStoreSuppliers;
+
     protected final @Nullable WindowBytesStoreSupplier thisStoreSupplier;
     protected final @Nullable WindowBytesStoreSupplier otherStoreSupplier;
     protected final @Nullable String name;
@@ -33,7 +36,9 @@ public class StreamJoined<K, V1, V2> {
             @Nullable String storeName,
             boolean loggingEnabled,
             Map<String, String> topicConfig,
-            @Nullable String lateTopic) {
+            @Nullable String lateTopic,
+            @Nullable DslStoreSuppliers dslStoreSuppliers) {
+        this.dslStoreSuppliers = dslStoreSuppliers;
         this.keySerde = keySerde;
         this.valueSerde = valueSerde;
         this.otherValueSerde = otherValueSerde;
@@ -58,34 +63,34 @@ public class StreamJoined<K, V1, V2> {
                 other.storeName,
                 other.loggingEnabled,
                 other.topicConfig,
-                other.lateTopic);
+                other.lateTopic,
+                other.dslStoreSuppliers);
     }
 
     /** Specifies the serdes. */
     public static <K, V1, V2> StreamJoined<K, V1, V2> with(
             @Nullable Serde<K> keySerde, @Nullable Serde<V1> valueSerde, @Nullable Serde<V2> otherValueSerde) {
-        return new StreamJoined<>(keySerde, valueSerde, otherValueSerde, null, null, null, null, true, Map.of(), null);
+        return new StreamJoined<>(
+                keySerde, valueSerde, otherValueSerde, null, null, null, null, true, Map.of(), null, null);
     }
 
     /**
-     * Specifies the stores. They must come from {@code Stores}, retain duplicates, and match the windows of the join.
+     * Specifies the stores. They must retain duplicates and match the windows of the join.
      */
     public static <K, V1, V2> StreamJoined<K, V1, V2> with(
             WindowBytesStoreSupplier thisSupplier, WindowBytesStoreSupplier otherSupplier) {
-        return new StreamJoined<>(null, null, null, thisSupplier, otherSupplier, null, null, true, Map.of(), null);
+        return new StreamJoined<>(
+                null, null, null, thisSupplier, otherSupplier, null, null, true, Map.of(), null, null);
     }
 
-    /**
-     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
-     * choice is not applied.
-     */
+    /** Specifies the type of the stores that have no supplier. */
     public static <K, V1, V2> StreamJoined<K, V1, V2> with(DslStoreSuppliers storeSuppliers) {
-        return new StreamJoined<>(null, null, null, null, null, null, null, true, Map.of(), null);
+        return new StreamJoined<>(null, null, null, null, null, null, null, true, Map.of(), null, storeSuppliers);
     }
 
     /** Specifies the beginning of the names of the stores. */
     public static <K, V1, V2> StreamJoined<K, V1, V2> as(String storeName) {
-        return new StreamJoined<>(null, null, null, null, null, null, storeName, true, Map.of(), null);
+        return new StreamJoined<>(null, null, null, null, null, null, storeName, true, Map.of(), null, null);
     }
 
     /** Sets the beginning of the names of the operators and repartition topics. */
@@ -100,7 +105,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Sets the beginning of the names of the stores. */
@@ -115,7 +121,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Sets the serde of the keys. */
@@ -130,7 +137,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Sets the serde of the values. */
@@ -145,7 +153,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Sets the serde of the right values. */
@@ -160,13 +169,11 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
-    /**
-     * Accepts a type of stores. All stores of an application have the type that its settings specify, so that the
-     * choice is not applied.
-     */
+    /** Sets the type of the stores that have no supplier. */
     public StreamJoined<K, V1, V2> withDslStoreSuppliers(DslStoreSuppliers storeSuppliers) {
         return new StreamJoined<>(
                 keySerde,
@@ -178,7 +185,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                storeSuppliers);
     }
 
     /** Sets the store of the left stream. */
@@ -193,7 +201,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Sets the store of the right stream. */
@@ -208,7 +217,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Gives the stores changelogs with these topic settings. */
@@ -223,7 +233,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 true,
                 Map.copyOf(config),
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /** Disables the changelogs. The stores are empty after their files have been lost. */
@@ -238,7 +249,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 false,
                 Map.of(),
-                lateTopic);
+                lateTopic,
+                dslStoreSuppliers);
     }
 
     /**
@@ -256,7 +268,8 @@ public class StreamJoined<K, V1, V2> {
                 storeName,
                 loggingEnabled,
                 topicConfig,
-                topic);
+                topic,
+                dslStoreSuppliers);
     }
 
     /** Returns the serde of the keys, or null. */
@@ -282,6 +295,11 @@ public class StreamJoined<K, V1, V2> {
     /** Returns the supplier of the right store, or null. */
     public @Nullable WindowBytesStoreSupplier otherStoreSupplier() {
         return otherStoreSupplier;
+    }
+
+    /** Returns the type of the stores, or null for the application's default. */
+    public @Nullable DslStoreSuppliers storeType() {
+        return dslStoreSuppliers;
     }
 
     /** Returns the name, or null if it is generated. */

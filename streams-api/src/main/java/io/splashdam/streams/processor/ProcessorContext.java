@@ -33,4 +33,10 @@ public interface ProcessorContext extends ProcessingContext {
 
     /** Forwards a record like {@link #forward(Object, Object)}, with a choice of the child and the timestamp. */
     <K, V> void forward(@Nullable K key, @Nullable V value, To to);
+
+    /**
+     * Adds a store to a mock context. A task throws an {@link UnsupportedOperationException}, because its topology
+     * determines its stores.
+     */
+    void register(StateStore store, StateRestoreCallback stateRestoreCallback);
 }

@@ -9,8 +9,45 @@ public class BuiltInDslStoreSuppliers {
     public static final DslStoreSuppliers IN_MEMORY = new InMemoryDslStoreSuppliers();
 
     /** Keeps stores on disk. */
-    public static class RocksDBDslStoreSuppliers implements DslStoreSuppliers {}
+    public static class RocksDBDslStoreSuppliers implements DslStoreSuppliers {
+        @Override
+        public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {
+            return params.isTimestamped()
+                    ? Stores.persistentTimestampedKeyValueStore(params.name())
+                    : Stores.persistentKeyValueStore(params.name());
+        }
+
+        @Override
+        public WindowBytesStoreSupplier windowStore(DslWindowParams params) {
+            return params.isTimestamped()
+                    ? Stores.persistentTimestampedWindowStore(
+                            params.name(), params.retentionPeriod(), params.windowSize(), params.retainDuplicates())
+                    : Stores.persistentWindowStore(
+                            params.name(), params.retentionPeriod(), params.windowSize(), params.retainDuplicates());
+        }
+
+        @Override
+        public SessionBytesStoreSupplier sessionStore(DslSessionParams params) {
+            return Stores.persistentSessionStore(params.name(), params.retentionPeriod());
+        }
+    }
 
     /** Keeps stores on the heap. They are restored from their changelogs at each start. */
-    public static class InMemoryDslStoreSuppliers implements DslStoreSuppliers {}
+    public static class InMemoryDslStoreSuppliers implements DslStoreSuppliers {
+        @Override
+        public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {
+            return Stores.inMemoryKeyValueStore(params.name());
+        }
+
+        @Override
+        public WindowBytesStoreSupplier windowStore(DslWindowParams params) {
+            return Stores.inMemoryWindowStore(
+                    params.name(), params.retentionPeriod(), params.windowSize(), params.retainDuplicates());
+        }
+
+        @Override
+        public SessionBytesStoreSupplier sessionStore(DslSessionParams params) {
+            return Stores.inMemorySessionStore(params.name(), params.retentionPeriod());
+        }
+    }
 }

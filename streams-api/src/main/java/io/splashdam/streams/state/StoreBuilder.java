@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Specifies a state store for processors. Only the builders that {@link Stores} creates are supported.
+ * Specifies a state store for processors. {@link Stores} creates builders, and an application may implement its own.
  *
  * <p>Not thread-safe. The methods that begin with {@code with} change this object and return it.
  */
@@ -36,6 +36,12 @@ public interface StoreBuilder<T extends StateStore> {
     default StoreBuilder<T> withTtl(Duration ttl) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support a time to live");
     }
+
+    /**
+     * Creates a store, which must be {@linkplain StateStore#init initialized} before it is used. Each task calls this
+     * for a builder of the application.
+     */
+    T build();
 
     /** Returns the topic settings of the changelog. */
     Map<String, String> logConfig();

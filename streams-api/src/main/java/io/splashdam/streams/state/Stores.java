@@ -3,6 +3,7 @@ package io.splashdam.streams.state;
 import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.stores.BuiltInSuppliers;
+import io.splashdam.engine.stores.LruBytesStore;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
@@ -15,26 +16,37 @@ import org.jspecify.annotations.Nullable;
  * Creates state stores: {@code Stores.keyValueStoreBuilder(Stores.persistentKeyValueStore("seen"), Serdes.String(),
  * Serdes.Long())}.
  *
- * <p>The setting {@code default.dsl.store} determines whether all stores of an application are on disk or on the
- * heap. The methods for persistent and in-memory stores therefore have the same effect. A null serde means the
+ * <p>A persistent store is on disk. An in-memory store is on the heap, and is restored from its changelog at each
+ * start. The builders also accept suppliers of the application. A null serde means the
  * application's default. A negative duration causes an {@link IllegalArgumentException}.
  */
 public final class Stores {
-    private Stores() {}
+    /** Creates an instance, which has no use. It exists because Kafka Streams has this constructor. */
+    public Stores() {}
 
-    /** Describes a key-value store. */
+    /** Describes a key-value store on disk. */
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
-        return new BuiltInSuppliers.KeyValues(name);
+        return new BuiltInSuppliers.KeyValues(name, BuiltInSuppliers.Storage.PERSISTENT);
     }
 
-    /** Describes a key-value store. */
+    /** Describes a key-value store on disk, whose values have timestamps. */
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStore(String name) {
-        return new BuiltInSuppliers.KeyValues(name);
+        return new BuiltInSuppliers.KeyValues(name, BuiltInSuppliers.Storage.TIMESTAMPED);
     }
 
-    /** Describes a key-value store. */
+    /** Describes a key-value store on the heap. */
     public static KeyValueBytesStoreSupplier inMemoryKeyValueStore(String name) {
-        return new BuiltInSuppliers.KeyValues(name);
+        return new BuiltInSuppliers.KeyValues(name, BuiltInSuppliers.Storage.IN_MEMORY);
+    }
+
+    /**
+     * Describes a key-value store on the heap that evicts the least recently used entry when it has more than {@code
+     * maxCacheSize}. An eviction writes a tombstone to the changelog.
+     *
+     * @throws IllegalArgumentException if the size is negative
+     */
+    public static KeyValueBytesStoreSupplier lruMap(String name, int maxCacheSize) {
+        return new LruBytesStore.Description(name, maxCacheSize);
     }
 
     /**
@@ -52,35 +64,51 @@ public final class Stores {
                 name, Arguments.ms(historyRetention, "historyRetention"), segmentInterval);
     }
 
-    /** Describes a window store. The retention must be at least the window size. */
+    /** Describes a window store on disk. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier persistentWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
         return new BuiltInSuppliers.Windows(
-                name, Arguments.ms(retention, "retention"), Arguments.ms(windowSize, "windowSize"), retainDuplicates);
+                name,
+                BuiltInSuppliers.Storage.PERSISTENT,
+                Arguments.ms(retention, "retention"),
+                Arguments.ms(windowSize, "windowSize"),
+                retainDuplicates);
     }
 
-    /** Describes a window store. The retention must be at least the window size. */
+    /**
+     * Describes a window store on disk, whose values have timestamps. The retention must be at least the window size.
+     */
     public static WindowBytesStoreSupplier persistentTimestampedWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
         return new BuiltInSuppliers.Windows(
-                name, Arguments.ms(retention, "retention"), Arguments.ms(windowSize, "windowSize"), retainDuplicates);
+                name,
+                BuiltInSuppliers.Storage.TIMESTAMPED,
+                Arguments.ms(retention, "retention"),
+                Arguments.ms(windowSize, "windowSize"),
+                retainDuplicates);
     }
 
-    /** Describes a window store. The retention must be at least the window size. */
+    /** Describes a window store on the heap. The retention must be at least the window size. */
     public static WindowBytesStoreSupplier inMemoryWindowStore(
             String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
         return new BuiltInSuppliers.Windows(
-                name, Arguments.ms(retention, "retention"), Arguments.ms(windowSize, "windowSize"), retainDuplicates);
+                name,
+                BuiltInSuppliers.Storage.IN_MEMORY,
+                Arguments.ms(retention, "retention"),
+                Arguments.ms(windowSize, "windowSize"),
+                retainDuplicates);
     }
 
-    /** Describes a session store. */
+    /** Describes a session store on disk. */
     public static SessionBytesStoreSupplier persistentSessionStore(String name, Duration retention) {
-        return new BuiltInSuppliers.Sessions(name, Arguments.ms(retention, "retention"));
+        return new BuiltInSuppliers.Sessions(
+                name, BuiltInSuppliers.Storage.PERSISTENT, Arguments.ms(retention, "retention"));
     }
 
-    /** Describes a session store. */
+    /** Describes a session store on the heap. */
     public static SessionBytesStoreSupplier inMemorySessionStore(String name, Duration retention) {
-        return new BuiltInSuppliers.Sessions(name, Arguments.ms(retention, "retention"));
+        return new BuiltInSuppliers.Sessions(
+                name, BuiltInSuppliers.Storage.IN_MEMORY, Arguments.ms(retention, "retention"));
     }
 
     /** Returns the builder of a key-value store. */
@@ -103,7 +131,10 @@ public final class Stores {
         return new BuiltInStoreBuilder<>(
                 supplier,
                 ValueLayout.TIMESTAMPED,
-                ((BuiltInSuppliers.Versioned) BuiltInSuppliers.checked(supplier)).shape(),
+                supplier instanceof BuiltInSuppliers.Versioned builtIn
+                        ? builtIn.shape()
+                        : StoreShape.versioned(Objects.requireNonNull(supplier, "supplier cannot be null")
+                                .historyRetentionMs()),
                 new StoreSerdes(keySerde, valueSerde));
     }
 

@@ -2,6 +2,7 @@ package io.splashdam.streams.state;
 
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.processor.StateStore;
+import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,15 @@ public interface VersionedKeyValueStore<K, V> extends StateStore, ReadOnlyVersio
      * @return the start of the next version, or one of the two codes
      */
     long put(K key, @Nullable V value, long timestamp);
+
+    /**
+     * Throws an {@link UnsupportedOperationException}, unless the store is a built-in store of a task. Kafka Streams
+     * does not have this method.
+     */
+    @Override
+    default List<VersionedRecord<V>> versions(K key, long fromTimestamp, long toTimestamp) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement versions");
+    }
 
     /** Stores null as a version. Returns the version that was valid at that time, or null. */
     @Nullable

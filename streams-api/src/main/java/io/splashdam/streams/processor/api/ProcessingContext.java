@@ -6,6 +6,7 @@ import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
+import java.io.File;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -44,6 +45,12 @@ public interface ProcessingContext {
 
     /** Returns the metrics of the application, to which a processor can add sensors. */
     StreamsMetrics metrics();
+
+    /**
+     * Returns a directory for files of this task, which is created if necessary. Its files are not restored, and may be
+     * deleted when the task does not run.
+     */
+    File stateDir();
 
     /** Requests a commit as soon as possible. */
     void commit();
