@@ -143,8 +143,11 @@ public final class KeyValueStore {
 
     /** Makes {@link #readCommitted} hide uncommitted changes. Must be called before the first change. */
     public void allowCommittedReads() {
-        allowsCommittedReads = true;
-        keepCommittedValues();
+        // An external store receives changes before they are committed.
+        if (external == null) {
+            allowsCommittedReads = true;
+            keepCommittedValues();
+        }
     }
 
     /** Returns true if {@link #allowCommittedReads} has been called. */

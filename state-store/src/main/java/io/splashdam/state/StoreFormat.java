@@ -70,6 +70,7 @@ public record StoreFormat(
     public String describe() {
         String name =
                 (kind == StoreShape.Kind.KEY_VALUE ? "key-value" : kind.name().toLowerCase(Locale.ROOT)) + " store"
+                        + (layout.hasHeaders() ? " (with headers)" : "")
                         + (retainsDuplicates ? " with duplicates" : "");
         StringBuilder text = new StringBuilder("a ").append(name);
         if (keySerde != null) {

@@ -21,6 +21,7 @@ import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.runtime.StreamThread;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.stores.TableFormats;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.state.StateException;
@@ -112,7 +113,7 @@ public final class StreamsApp implements AutoCloseable {
             throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
         }
         this.context = context;
-        this.topology = topology.snapshot();
+        this.topology = TableFormats.apply(topology, config.given());
         this.config = config;
         this.logClient = logClient;
         this.server = config.applicationServer();

@@ -232,7 +232,8 @@ public class StreamsBuilder {
         TableRequirements demand = new TableRequirements();
         demand.requireStore();
         addGlobal(
-                new StoreSpec(store, ValueLayout.TIMESTAMPED, false)
+                MaterializedStores.withHeadersOfSupplier(
+                                materialized, new StoreSpec(store, ValueLayout.TIMESTAMPED, false))
                         .withType(MaterializedStores.keyValueType(materialized, store)),
                 new StoreSerdes(keys, values),
                 topic,

@@ -14,6 +14,7 @@ import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
+import io.splashdam.engine.stores.TableFormats;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.testing.MemoryLog;
@@ -208,14 +209,16 @@ public class TopologyTestDriver implements Closeable {
             long initialMs) {
         boolean isOneTask =
                 Artifact.IS_RELOCATED && WatermarkedSubTopologies.of(topology).isEmpty();
-        this.topology = isOneTask ? topology.merged() : topology.snapshot();
+        ProcessorTopology formatted =
+                TableFormats.apply(topology, config.serdes().appConfigs());
+        this.topology = isOneTask ? formatted.merged() : formatted;
         this.config = isOneTask ? config.withExchange(Exchange.TOPIC) : config;
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
         this.nowMs = initialMs;
         TaskBuilder.check(topology, serdes, !isOneTask);
         log.onCommitted(this::onWritten);
-        this.globals = new GlobalStores(config.applicationId(), topology, serdes, config.metrics(), log, stores);
+        this.globals = new GlobalStores(config.applicationId(), formatted, serdes, config.metrics(), log, stores);
         globals.open(nowMs);
         if (FoundSources.patterns(topology).isEmpty()) {
             begin();

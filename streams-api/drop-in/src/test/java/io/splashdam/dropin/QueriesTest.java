@@ -12,12 +12,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the same compiled interactive queries with both libraries. */
 class QueriesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"everyQueryOnEveryStore", "changelogsOfStoresWithHeaders", "serdesOfOrdinaryStores"})
+    @ValueSource(
+            strings = {
+                "everyQueryOnEveryStore",
+                "changelogsOfStoresWithHeaders",
+                "serdesOfOrdinaryStores",
+                "tablesWithHeaders",
+                "everyQueryOnOwnStores"
+            })
     void driversObserveTheSame(String method) throws Exception {
         List<?> expected = (List<?>) QueryPrograms.class.getMethod(method).invoke(null);
 
@@ -57,17 +65,38 @@ class QueriesTest {
                         "with a bound: {0=1 at Position{position={in={0=0}}}, 1=2 at Position{position={in={1=0}}}} global null");
     }
 
+    @Tag("soak")
+    @ParameterizedTest
+    @EnumSource(Library.class)
+    void theOtherLibraryRestoresUpgradedStoresWithHeaders(Library writer, @TempDir Path temp) throws Exception {
+        Library reader = writer == Library.APACHE ? Library.SPLASHDAM : Library.APACHE;
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            String bootstrap = new Topics(splashdam.listen(0)).bootstrap();
+            List<String> written = run(writer, "upgradeToHeaders", bootstrap, temp);
+
+            assertThat(written)
+                    .hasSize(6)
+                    .allMatch(line -> line.startsWith("old") ? line.contains("=1,") : line.contains("key = store"));
+            assertThat(run(reader, "restoreHeaders", bootstrap, temp)).isEqualTo(written);
+        }
+    }
+
     private static List<String> observed(Library library, String scenario, Path temp) throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data-" + library))) {
+            return run(library, scenario, new Topics(splashdam.listen(0)).bootstrap(), temp);
+        }
+    }
+
+    private static List<String> run(Library library, String scenario, String bootstrap, Path temp) throws Exception {
         Path directory = temp.resolve(library.name());
         Path result = directory.resolve("observed");
-        try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
-                Program program = new Program(
-                        library.classPath(),
-                        directory,
-                        QueriedApplication.class.getName(),
-                        new Topics(splashdam.listen(0)).bootstrap(),
-                        scenario,
-                        result.toString())) {
+        try (Program program = new Program(
+                library.classPath(),
+                directory,
+                QueriedApplication.class.getName(),
+                bootstrap,
+                scenario,
+                result.toString())) {
             assertThat(program.awaitEnd()).as(program.output()).isZero();
         }
         return Files.readAllLines(result);

@@ -46,28 +46,28 @@ public final class QueriedApplication {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String bootstrap;
-    private final String id;
     private final Path directory;
     private final List<String> seen = Collections.synchronizedList(new ArrayList<>());
     private final Position written = Position.emptyPosition();
 
     private QueriedApplication(String bootstrap, Path directory) {
         this.bootstrap = bootstrap;
-        this.id = directory.getFileName().toString();
         this.directory = directory;
     }
 
-    /** Runs a scenario on a broker that does not have its topics yet. */
+    /** Runs a scenario. Only "restoreHeaders" continues an earlier one on the same broker. */
     public static void main(String[] arguments) throws Exception {
         Path result = Path.of(arguments[2]).toAbsolutePath();
         QueriedApplication program = new QueriedApplication(arguments[0], Files.createTempDirectory("app"));
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", arguments[0]))) {
-            admin.createTopics(List.of(
-                            new NewTopic("in", 2, (short) 1),
-                            new NewTopic("out", 1, (short) 1),
-                            new NewTopic("global", 1, (short) 1)))
-                    .all()
-                    .get();
+        if (!arguments[1].equals("restoreHeaders")) {
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", arguments[0]))) {
+                admin.createTopics(List.of(
+                                new NewTopic("in", 2, (short) 1),
+                                new NewTopic("out", 1, (short) 1),
+                                new NewTopic("global", 1, (short) 1)))
+                        .all()
+                        .get();
+            }
         }
         switch (arguments[1]) {
             case "queries" -> program.queries();
@@ -75,6 +75,8 @@ public final class QueriedApplication {
             case "standby" -> program.standby(false);
             case "standbyPosition" -> program.standby(true);
             case "restart" -> program.restart();
+            case "upgradeToHeaders" -> program.upgradeToHeaders();
+            case "restoreHeaders" -> program.runWithHeaders(false);
             default -> throw new IllegalArgumentException("There is no scenario " + arguments[1]);
         }
         Files.write(result, program.seen);
@@ -82,7 +84,6 @@ public final class QueriedApplication {
 
     private KafkaStreams create(StreamsBuilder builder, String instance, Map<String, Object> more) {
         Properties settings = QueriedStores.settings();
-        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, id);
         settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, directory.resolve(instance).toString());
         settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 100);
@@ -138,8 +139,10 @@ public final class QueriedApplication {
     }
 
     private void queries() throws Exception {
-        List<StoreBuilder<?>> stores = QueriedStores.builders(null, null);
+        List<StoreBuilder<?>> stores = new ArrayList<>(QueriedStores.builders(null, null));
+        stores.addAll(0, QueriedSuppliers.builders());
         StreamsBuilder builder = QueriedStores.topology(stores);
+        builder.stream("in").toTable(Materialized.as(QueriedSuppliers.keyValues("own-table")));
         builder.globalTable("global", Materialized.as("global"));
         KafkaStreams streams = create(builder, "one", Map.of(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 2));
         see("query before the start", () -> streams.query(key("plain", "a")));
@@ -158,11 +161,14 @@ public final class QueriedApplication {
         write(0, "b", "3", 240);
         write(1, "c", "4", 150);
         awaitWritten(streams, "plain");
-        see(
-                "written last",
-                () -> streams.query(key("headers", "c").withPartitions(Set.of(1)))
-                        .getOnlyPartitionResult()
-                        .isSuccess());
+        // In Kafka Streams, a query can run between the updates of two stores.
+        await(
+                "the last store",
+                () -> !text(() -> read(
+                                streams.store(StoreQueryParameters.fromNameAndType(
+                                        "headers-session", QueryableStoreTypes.sessionStore())),
+                                "c"))
+                        .equals("[]"));
         for (StoreBuilder<?> store : stores) {
             QueriedStores.queries()
                     .forEach((what, query) -> see(
@@ -219,6 +225,10 @@ public final class QueriedApplication {
                         key("plain", "c").withPartitions(Set.of(1, 2)).enableExecutionInfo()));
         see("only result", () -> streams.query(key("plain", "a")).getOnlyPartitionResult());
         see("position", () -> streams.query(key("plain", "a")).getPosition());
+        see(
+                "own table",
+                () -> streams.query(
+                        StateQueryRequest.inStore("own-table").withQuery(new QueriedSuppliers.NameQuery())));
         see("unknown store", () -> streams.query(key("unknown", "a")));
         see("unknown view", () -> streams.store(keyValues("unknown")));
         see("global store", () -> streams.query(key("global", "a")));
@@ -353,5 +363,56 @@ public final class QueriedApplication {
             }
             close(streams);
         }
+    }
+
+    /** Fills stores without headers, and continues in the same directory with stores that have headers. */
+    private void upgradeToHeaders() throws Exception {
+        write(0, "old", "1", 110);
+        write(1, "other", "2", 110);
+        List<StoreBuilder<?>> stores = List.of(
+                Stores.timestampedKeyValueStoreBuilder(Stores.persistentTimestampedKeyValueStore("values"), null, null),
+                Stores.timestampedWindowStoreBuilder(
+                        Stores.persistentTimestampedWindowStore(
+                                "windows", QueriedStores.RETENTION, QueriedStores.SIZE, false),
+                        null,
+                        null),
+                Stores.sessionStoreBuilder(
+                        Stores.persistentSessionStore("sessions", QueriedStores.RETENTION), null, null));
+        KafkaStreams streams = create(QueriedStores.topology(stores), "one", Map.of());
+        streams.start();
+        awaitWritten(streams, "values");
+        close(streams);
+        runWithHeaders(true);
+    }
+
+    private void runWithHeaders(boolean isWriting) throws Exception {
+        List<StoreBuilder<?>> stores = List.of(
+                Stores.timestampedKeyValueStoreWithHeadersBuilder(
+                        Stores.persistentTimestampedKeyValueStoreWithHeaders("values"), null, null),
+                Stores.timestampedWindowStoreWithHeadersBuilder(
+                        Stores.persistentTimestampedWindowStoreWithHeaders(
+                                "windows", QueriedStores.RETENTION, QueriedStores.SIZE, false),
+                        null,
+                        null),
+                Stores.sessionStoreWithHeadersBuilder(
+                        Stores.persistentSessionStoreWithHeaders("sessions", QueriedStores.RETENTION), null, null));
+        KafkaStreams streams = create(QueriedStores.topology(stores), "one", Map.of());
+        streams.start();
+        if (isWriting) {
+            write(0, "new", "3", 220);
+        }
+        List<Object> views = List.of(
+                streams.store(StoreQueryParameters.fromNameAndType(
+                        "values", QueryableStoreTypes.timestampedKeyValueStoreWithHeaders())),
+                streams.store(StoreQueryParameters.fromNameAndType(
+                        "windows", QueryableStoreTypes.timestampedWindowStoreWithHeaders())),
+                streams.store(StoreQueryParameters.fromNameAndType(
+                        "sessions", QueryableStoreTypes.sessionStoreWithHeaders())));
+        for (Object view : views) {
+            await("the new entry", () -> text(() -> read(view, "new")).contains("=3"));
+            see("old", () -> read(view, "old"));
+            see("new", () -> read(view, "new"));
+        }
+        close(streams);
     }
 }

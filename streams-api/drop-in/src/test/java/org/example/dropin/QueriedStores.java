@@ -41,8 +41,13 @@ import org.apache.kafka.streams.query.WindowRangeQuery;
 import org.apache.kafka.streams.state.AggregationWithHeaders;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.SessionStore;
+import org.apache.kafka.streams.state.SessionStoreWithHeaders;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.TimestampedKeyValueStore;
+import org.apache.kafka.streams.state.TimestampedKeyValueStoreWithHeaders;
+import org.apache.kafka.streams.state.TimestampedWindowStore;
+import org.apache.kafka.streams.state.TimestampedWindowStoreWithHeaders;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.apache.kafka.streams.state.ValueTimestampHeaders;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
@@ -134,7 +139,7 @@ final class QueriedStores {
         all.put(
                 "reversed interval",
                 MultiVersionedKeyQuery.withKey("a").fromTime(to).toTime(from));
-        all.put("own type", new Query<String>() {});
+        all.put("own type", new QueriedSuppliers.NameQuery());
         return all;
     }
 
@@ -183,18 +188,20 @@ final class QueriedStores {
             context().forward(record);
         }
 
-        // The name of a store determines its type.
+        // All stores have strings as keys.
         @SuppressWarnings("unchecked")
         private static void put(String name, StateStore store, Record<String, String> record) {
             long timeMs = record.timestamp();
             Headers headers =
                     new RecordHeaders(record.headers().toArray()).add("store", name.getBytes(StandardCharsets.UTF_8));
             Object value = record.value();
-            if (name.startsWith("headers")) {
+            if (store instanceof TimestampedKeyValueStoreWithHeaders
+                    || store instanceof TimestampedWindowStoreWithHeaders
+                    || store instanceof SessionStoreWithHeaders) {
                 value = store instanceof SessionStore
                         ? AggregationWithHeaders.make(value, headers)
                         : ValueTimestampHeaders.make(value, timeMs, headers);
-            } else if (name.startsWith("timestamped")) {
+            } else if (store instanceof TimestampedKeyValueStore || store instanceof TimestampedWindowStore) {
                 value = ValueAndTimestamp.make(value, timeMs);
             }
             if (store instanceof VersionedKeyValueStore) {

@@ -2,6 +2,7 @@ package org.example.dropin;
 
 import static org.example.dropin.QueriedStores.text;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -16,15 +17,24 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TestInputTopic;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.KTable;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.SessionWindows;
+import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.query.KeyQuery;
 import org.apache.kafka.streams.query.Position;
 import org.apache.kafka.streams.query.PositionBound;
 import org.apache.kafka.streams.query.QueryConfig;
+import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
+import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.test.TestRecord;
 
 /** Queries stores in the test driver. Each method returns what it has observed. */
@@ -80,6 +90,49 @@ public final class QueryPrograms {
             seen.add(text(() -> driver.getSessionStore("headers-session").fetch("a")));
             seen.add(text(
                     () -> driver.getSessionStoreWithHeaders("headers-session").fetch("a")));
+        }
+        return seen;
+    }
+
+    /** Runs each type of query on stores of the application's own. */
+    public static List<String> everyQueryOnOwnStores() {
+        List<String> seen = new ArrayList<>();
+        try (TopologyTestDriver driver =
+                filled(QueriedStores.topology(QueriedSuppliers.builders()), QueriedStores.settings())) {
+            queryAll(driver, seen);
+        }
+        return seen;
+    }
+
+    /** Queries the stores of the DSL with {@code dsl.store.format=HEADERS}, and reads their changelogs. */
+    public static List<String> tablesWithHeaders() {
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, String> in = builder.stream("in");
+        KTable<String, String> table = in.toTable(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("table")
+                .withValueSerde(reversing("value")));
+        in.groupByKey().count(Materialized.as("count"));
+        in.groupByKey().count(Materialized.as(Stores.inMemoryKeyValueStore("without")));
+        in.groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(QueriedStores.SIZE, QueriedStores.RETENTION))
+                .count(Materialized.as("window"));
+        in.groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMillis(1), QueriedStores.RETENTION))
+                .count(Materialized.as("session"));
+        in.join(table, (one, other) -> one + other).to("out");
+        Properties settings = QueriedStores.settings();
+        settings.put(StreamsConfig.DSL_STORE_FORMAT_CONFIG, "headers");
+        settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
+        List<String> seen = new ArrayList<>();
+        try (TopologyTestDriver driver = filled(builder, settings)) {
+            queryAll(driver, seen);
+            for (String store : List.of("table", "count", "window", "session")) {
+                addChangelog(driver, store, seen);
+            }
+            // The DSL writes deletions without headers; see ADR 46.
+            seen.replaceAll(line -> line.replaceFirst(" deleted RecordHeaders.*", " deleted"));
+            seen.add(driver.createOutputTopic("out", new StringDeserializer(), new StringDeserializer())
+                    .readKeyValuesToList()
+                    .toString());
         }
         return seen;
     }

@@ -6,6 +6,7 @@ import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.stores.QuerySettings;
 import io.splashdam.engine.stores.StoreSettings;
+import io.splashdam.engine.stores.TableFormats;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
@@ -60,6 +61,7 @@ public final class StreamsSettings {
             "dsl.store.suppliers.class",
             "default.client.supplier",
             "default.interactive.query.isolation.level",
+            "dsl.store.format",
             "enable.transactional.statestores",
             "ensure.explicit.internal.resource.naming",
             "max.task.idle.ms",
@@ -81,7 +83,6 @@ public final class StreamsSettings {
             "acceptable.recovery.lag",
             "allow.os.group.write.access",
             "buffered.records.per.partition",
-            "dsl.store.format",
             "group.protocol",
             "log.summary.interval.ms",
             "max.warmup.replicas",
@@ -137,6 +138,7 @@ public final class StreamsSettings {
     public AppConfig config() {
         settings.keySet().forEach(StreamsSettings::check);
         QuerySettings.defaultLevel(settings);
+        TableFormats.isHeaders(settings);
         String id = settings.get("application.id");
         if (id == null) {
             throw new IllegalArgumentException("application.id is missing: expected the name of the application");

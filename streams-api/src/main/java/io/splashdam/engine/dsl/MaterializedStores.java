@@ -10,9 +10,13 @@ import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.state.DslKeyValueParams;
 import io.splashdam.streams.state.DslSessionParams;
+import io.splashdam.streams.state.DslStoreSuppliers;
 import io.splashdam.streams.state.DslWindowParams;
+import io.splashdam.streams.state.HeadersBytesStoreSupplier;
+import io.splashdam.streams.state.StoreSupplier;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
@@ -29,38 +33,59 @@ public final class MaterializedStores {
     /** Returns the specification of a window store with its type and the settings of the changelog. */
     static StoreSpec ofWindows(
             Materialized<?, ?, ?> how, StoreSpec spec, long sizeMs, boolean isSliding, EmitStrategy emit) {
-        DslWindowParams params = new DslWindowParams(
-                spec.name(),
-                Duration.ofMillis(spec.shape().retentionMs()),
-                Duration.ofMillis(sizeMs),
-                false,
-                emit,
-                isSliding,
-                DslStoreFormat.TIMESTAMPED);
+        Duration retention = Duration.ofMillis(spec.shape().retentionMs());
         return logged(
                 how,
                 spec,
-                StoreTypes.ofDsl(how.storeSupplier(), how.storeType(), suppliers -> suppliers.windowStore(params)));
+                type(
+                        how,
+                        DslStoreFormat.TIMESTAMPED,
+                        (suppliers, format) -> suppliers.windowStore(new DslWindowParams(
+                                spec.name(), retention, Duration.ofMillis(sizeMs), false, emit, isSliding, format))));
     }
 
     /** Returns the specification of a session store with its type and the settings of the changelog. */
     static StoreSpec ofSessions(Materialized<?, ?, ?> how, StoreSpec spec, EmitStrategy emit) {
-        DslSessionParams params =
-                new DslSessionParams(spec.name(), Duration.ofMillis(spec.shape().retentionMs()), emit);
+        Duration retention = Duration.ofMillis(spec.shape().retentionMs());
         return logged(
                 how,
                 spec,
-                StoreTypes.ofDsl(how.storeSupplier(), how.storeType(), suppliers -> suppliers.sessionStore(params)));
+                type(
+                        how,
+                        DslStoreFormat.PLAIN,
+                        (suppliers, format) ->
+                                suppliers.sessionStore(new DslSessionParams(spec.name(), retention, emit, format))));
     }
 
     /** Returns the type of a key-value store. */
     public static StoreType keyValueType(Materialized<?, ?, ?> how, String store) {
-        DslKeyValueParams params = new DslKeyValueParams(store, DslStoreFormat.TIMESTAMPED);
-        return StoreTypes.ofDsl(how.storeSupplier(), how.storeType(), suppliers -> suppliers.keyValueStore(params));
+        return type(
+                how,
+                DslStoreFormat.TIMESTAMPED,
+                (suppliers, format) -> suppliers.keyValueStore(new DslKeyValueParams(store, format)));
+    }
+
+    /** Returns the specification with headers if the table's supplier provides them. */
+    public static StoreSpec withHeadersOfSupplier(Materialized<?, ?, ?> how, StoreSpec spec) {
+        return how.storeSupplier() instanceof HeadersBytesStoreSupplier ? spec.withHeaders() : spec;
+    }
+
+    private static StoreType type(
+            Materialized<?, ?, ?> how,
+            DslStoreFormat format,
+            BiFunction<DslStoreSuppliers, DslStoreFormat, StoreSupplier<?>> request) {
+        StoreSupplier<?> supplier = how.storeSupplier();
+        return supplier != null
+                ? StoreTypes.of(supplier)
+                : new StoreTypes.Chosen(
+                        how.storeType(),
+                        suppliers -> request.apply(suppliers, format),
+                        suppliers -> request.apply(suppliers, DslStoreFormat.HEADERS));
     }
 
     private static StoreSpec logged(Materialized<?, ?, ?> how, StoreSpec spec, StoreType type) {
-        return spec.withType(type)
+        return withHeadersOfSupplier(how, spec)
+                .withType(type)
                 .withLogging(how.isLogged())
                 .withChangelogConfig(how.isLogged() ? how.changelogConfig() : Map.of());
     }

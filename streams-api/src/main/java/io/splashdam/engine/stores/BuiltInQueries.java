@@ -33,14 +33,16 @@ final class BuiltInQueries {
                     case VERSIONED -> VersionQueries.plan(access, query);
                 };
         QueryResult<R> result = access.read(store -> {
+            if (plan.isEmpty() && store.external() instanceof DirectStore own) {
+                // The store checks the bound and reports its position itself.
+                return own.query(query, bound, config);
+            }
             Position position = position(store, access.isCommitted());
             InputPosition input = store.inputPosition();
             int partition = input == null ? 0 : input.partition();
             QueryResult<R> outcome;
             if (plan.isEmpty()) {
-                outcome = store.external() instanceof DirectStore own
-                        ? own.query(query, bound, config)
-                        : QueryResult.forUnknownQueryType(query, view);
+                outcome = QueryResult.forUnknownQueryType(query, view);
             } else if (!satisfies(position, bound, partition)) {
                 outcome = QueryResult.notUpToBound(position, bound, partition);
             } else {

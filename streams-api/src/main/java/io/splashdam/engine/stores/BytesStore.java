@@ -2,6 +2,7 @@ package io.splashdam.engine.stores;
 
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
+import io.splashdam.state.InputPosition;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
@@ -17,7 +18,12 @@ import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
 import io.splashdam.streams.query.Position;
+import io.splashdam.streams.query.PositionBound;
+import io.splashdam.streams.query.Query;
+import io.splashdam.streams.query.QueryConfig;
+import io.splashdam.streams.query.QueryResult;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -82,6 +88,7 @@ abstract class BytesStore implements StateStore {
 
     private StateStores open(StateBackend backend) {
         StateStores opened = new StateStores(List.of(spec), backend, CACHE_BYTES);
+        opened.all().get(0).setInputPosition(new WrittenPosition());
         stores = opened;
         writes = Math.max(0, opened.position(name()));
         return opened;
@@ -138,6 +145,24 @@ abstract class BytesStore implements StateStore {
         }
     }
 
+    /** Runs Kafka's queries, with serialized keys and values. */
+    @Override
+    public <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
+        SharedStore locked = new SharedStore() {
+            @Override
+            public <T> T read(Function<KeyValueStore, T> reader) {
+                return BytesStore.this.read(reader);
+            }
+        };
+        return StoreViews.of(StoreAccess.ofShared(spec, locked, KEYS, VALUES, windowSizeMs()), ValueForm.PLAIN)
+                .query(query, positionBound, config);
+    }
+
+    /** Returns the size of the windows of a window store. */
+    long windowSizeMs() {
+        return 0;
+    }
+
     @Override
     public Position getPosition() {
         return position;
@@ -163,5 +188,20 @@ abstract class BytesStore implements StateStore {
     @Override
     public boolean isOpen() {
         return isOpen;
+    }
+
+    /** Reports the records that have changed the store since it was created. */
+    private final class WrittenPosition implements InputPosition {
+        @Override
+        public int partition() {
+            return context == null ? 0 : context.taskId().partition();
+        }
+
+        @Override
+        public Map<String, Map<Integer, Long>> offsets(boolean isCommitted) {
+            Map<String, Map<Integer, Long>> offsets = new HashMap<>();
+            position.getTopics().forEach(topic -> offsets.put(topic, position.getPartitionPositions(topic)));
+            return offsets;
+        }
     }
 }

@@ -92,4 +92,10 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
             @Nullable Bytes from, @Nullable Bytes to, long earliestEndMs, long latestStartMs) {
         return find(from, to, earliestEndMs, latestStartMs, true);
     }
+
+    @Override
+    public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
+            long earliestSessionEndTime, long latestSessionEndTime) {
+        return entries.sessionsByEnd(earliestSessionEndTime, latestSessionEndTime);
+    }
 }

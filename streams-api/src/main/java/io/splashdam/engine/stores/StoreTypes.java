@@ -26,8 +26,12 @@ public final class StoreTypes {
      *
      * @param suppliers null for those of the application's settings
      * @param request asks them for the supplier
+     * @param requestWithHeaders asks them for one with headers; null if the store cannot have headers
      */
-    public record Chosen(@Nullable DslStoreSuppliers suppliers, Function<DslStoreSuppliers, StoreSupplier<?>> request)
+    public record Chosen(
+            @Nullable DslStoreSuppliers suppliers,
+            Function<DslStoreSuppliers, StoreSupplier<?>> request,
+            @Nullable Function<DslStoreSuppliers, StoreSupplier<?>> requestWithHeaders)
             implements StoreType {}
 
     /** Returns the type of a store of the DSL. The supplier decides if there is one. */
@@ -35,7 +39,7 @@ public final class StoreTypes {
             @Nullable StoreSupplier<?> supplier,
             @Nullable DslStoreSuppliers suppliers,
             Function<DslStoreSuppliers, StoreSupplier<?>> request) {
-        return supplier != null ? of(supplier) : new Chosen(suppliers, request);
+        return supplier != null ? of(supplier) : new Chosen(suppliers, request, null);
     }
 
     /**

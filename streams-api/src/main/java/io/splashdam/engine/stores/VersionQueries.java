@@ -1,5 +1,6 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.engine.stores.typed.CopiedVersions;
 import io.splashdam.streams.query.KeyQuery;
 import io.splashdam.streams.query.MultiVersionedKeyQuery;
 import io.splashdam.streams.query.Query;
@@ -8,11 +9,9 @@ import io.splashdam.streams.query.ResultOrder;
 import io.splashdam.streams.query.VersionedKeyQuery;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedRecord;
-import io.splashdam.streams.state.VersionedRecordIterator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -53,22 +52,7 @@ final class VersionQueries {
             if (many.resultOrder() != ResultOrder.ASCENDING) {
                 Collections.reverse(versions);
             }
-            return new Versions(versions.iterator());
+            return new CopiedVersions<>(versions.iterator());
         });
-    }
-
-    private record Versions(Iterator<VersionedRecord<Object>> versions) implements VersionedRecordIterator<Object> {
-        @Override
-        public boolean hasNext() {
-            return versions.hasNext();
-        }
-
-        @Override
-        public VersionedRecord<Object> next() {
-            return versions.next();
-        }
-
-        @Override
-        public void close() {}
     }
 }

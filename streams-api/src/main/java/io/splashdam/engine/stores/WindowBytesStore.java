@@ -22,6 +22,7 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
                     each -> each.window().start())
             .thenComparing(Windowed::key);
 
+    private final long windowSizeMs;
     private final WindowEntries<Bytes, byte[]> entries;
 
     WindowBytesStore(WindowBytesStoreSupplier supplier, boolean isPersistent) {
@@ -30,7 +31,13 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
                 ValueLayout.PLAIN,
                 StoreShape.window(supplier.retentionPeriod(), supplier.retainDuplicates()),
                 isPersistent);
-        this.entries = windowEntries(supplier.windowSize());
+        this.windowSizeMs = supplier.windowSize();
+        this.entries = windowEntries(windowSizeMs);
+    }
+
+    @Override
+    long windowSizeMs() {
+        return windowSizeMs;
     }
 
     @Override

@@ -54,6 +54,11 @@ public class ProcessorTopology {
         return new ProcessorTopology(graph().merged());
     }
 
+    /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
+    public final ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
+        return new ProcessorTopology(graph().withStores(change));
+    }
+
     /** Returns the connectors that must run together with this topology. */
     public final List<ConnectorRef> connectors() {
         return graph().connectors();

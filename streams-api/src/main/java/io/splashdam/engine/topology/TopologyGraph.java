@@ -103,6 +103,29 @@ public record TopologyGraph(
         return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors);
     }
 
+    /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
+    TopologyGraph withStores(UnaryOperator<StoreSpec> change) {
+        Map<String, StoreSpec> changed = new LinkedHashMap<>(stores);
+        changed.replaceAll((name, spec) -> change.apply(spec));
+        UnaryOperator<List<SubTopology>> parts = all -> all.stream()
+                .map(part -> new SubTopology(
+                        part.id(),
+                        part.nodes(),
+                        part.stores().stream()
+                                .map(spec -> changed.getOrDefault(spec.name(), spec))
+                                .toList()))
+                .toList();
+        return new TopologyGraph(
+                nodes,
+                changed,
+                storeSerdes,
+                repartitions,
+                joined,
+                parts.apply(subTopologies),
+                parts.apply(globals),
+                connectors);
+    }
+
     List<Copartition> copartitions() {
         List<Copartition> found = new ArrayList<>();
         joined.forEach((operator, inputs) -> {

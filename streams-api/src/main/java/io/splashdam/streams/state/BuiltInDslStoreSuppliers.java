@@ -1,5 +1,7 @@
 package io.splashdam.streams.state;
 
+import io.splashdam.streams.DslStoreFormat;
+
 /** Holds the classes that {@code dsl.store.suppliers.class} may name. */
 public class BuiltInDslStoreSuppliers {
     /** Stores on disk. */
@@ -12,6 +14,9 @@ public class BuiltInDslStoreSuppliers {
     public static class RocksDBDslStoreSuppliers implements DslStoreSuppliers {
         @Override
         public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {
+            if (params.dslStoreFormat() == DslStoreFormat.HEADERS) {
+                return Stores.persistentTimestampedKeyValueStoreWithHeaders(params.name());
+            }
             return params.isTimestamped()
                     ? Stores.persistentTimestampedKeyValueStore(params.name())
                     : Stores.persistentKeyValueStore(params.name());
@@ -19,6 +24,10 @@ public class BuiltInDslStoreSuppliers {
 
         @Override
         public WindowBytesStoreSupplier windowStore(DslWindowParams params) {
+            if (params.dslStoreFormat() == DslStoreFormat.HEADERS) {
+                return Stores.persistentTimestampedWindowStoreWithHeaders(
+                        params.name(), params.retentionPeriod(), params.windowSize(), params.retainDuplicates());
+            }
             return params.isTimestamped()
                     ? Stores.persistentTimestampedWindowStore(
                             params.name(), params.retentionPeriod(), params.windowSize(), params.retainDuplicates())
@@ -28,7 +37,9 @@ public class BuiltInDslStoreSuppliers {
 
         @Override
         public SessionBytesStoreSupplier sessionStore(DslSessionParams params) {
-            return Stores.persistentSessionStore(params.name(), params.retentionPeriod());
+            return params.storeFormat() == DslStoreFormat.HEADERS
+                    ? Stores.persistentSessionStoreWithHeaders(params.name(), params.retentionPeriod())
+                    : Stores.persistentSessionStore(params.name(), params.retentionPeriod());
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.streams.state;
 import io.splashdam.engine.dsl.Arguments;
 import io.splashdam.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.engine.stores.BuiltInSuppliers;
+import io.splashdam.engine.stores.HeadersSuppliers;
 import io.splashdam.engine.stores.LruBytesStore;
 import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
@@ -169,6 +170,23 @@ public final class Stores {
                 ValueLayout.PLAIN,
                 StoreShape.session(supplier.retentionPeriod()),
                 new StoreSerdes(keySerde, valueSerde));
+    }
+
+    /** Describes a key-value store on disk whose values have timestamps and headers (KIP-1271). */
+    public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStoreWithHeaders(String name) {
+        return HeadersSuppliers.of((BuiltInSuppliers.KeyValues) persistentTimestampedKeyValueStore(name));
+    }
+
+    /** Describes a window store on disk whose values have timestamps and headers (KIP-1271). */
+    public static WindowBytesStoreSupplier persistentTimestampedWindowStoreWithHeaders(
+            String name, Duration retention, Duration windowSize, boolean retainDuplicates) {
+        return HeadersSuppliers.of((BuiltInSuppliers.Windows)
+                persistentTimestampedWindowStore(name, retention, windowSize, retainDuplicates));
+    }
+
+    /** Describes a session store on disk whose values have headers (KIP-1271). */
+    public static SessionBytesStoreSupplier persistentSessionStoreWithHeaders(String name, Duration retention) {
+        return HeadersSuppliers.of((BuiltInSuppliers.Sessions) persistentSessionStore(name, retention));
     }
 
     /** Returns the builder of a key-value store whose values have timestamps and headers (KIP-1271). */

@@ -64,7 +64,20 @@ public final class StoreEntries<K, V> {
 
     /** Returns a copy that reads values without their timestamps, and writes them with the timestamp -1. */
     <T> StoreEntries<K, T> withoutTimestamps() {
-        StoreEntries<K, T> copy = new StoreEntries<>(store, storesTimestamps, false);
+        return showing(false);
+    }
+
+    /** Returns a copy that reads values with their timestamps, if the store has any. */
+    <T> StoreEntries<K, T> withTimestamps() {
+        return showing(isTimestamped());
+    }
+
+    boolean isTimestamped() {
+        return store.isTimestamped();
+    }
+
+    private <T> StoreEntries<K, T> showing(boolean timestamps) {
+        StoreEntries<K, T> copy = new StoreEntries<>(store, storesTimestamps, timestamps);
         copy.serdes = serdes;
         copy.changelog = changelog;
         return copy;

@@ -83,6 +83,11 @@ public final class TypedSessionStore<K, V> extends TypedStore<K, V, SessionStore
                 bytes.backwardFindSessions(entries.rawBound(from), entries.rawBound(to), earliestEndMs, latestStartMs));
     }
 
+    @Override
+    public KeyValueIterator<Windowed<K>, V> findSessions(long earliestSessionEndTime, long latestSessionEndTime) {
+        return typed(bytes.findSessions(earliestSessionEndTime, latestSessionEndTime));
+    }
+
     private KeyValueIterator<Windowed<K>, V> typed(KeyValueIterator<Windowed<Bytes>, byte[]> raw) {
         return new MappedIterator<>(raw, entries::windowed, entries::value);
     }

@@ -71,7 +71,7 @@ public abstract class TypedStore<K, V, S extends StateStore> implements StateSto
 
     @Override
     public <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
-        return queryBytes(bytes, query, positionBound, config);
+        return new TypedQueries<>(this, positionBound, config).run(query);
     }
 
     /** Passes a query of the application to a store of bytes, and refuses the built-in queries. */
