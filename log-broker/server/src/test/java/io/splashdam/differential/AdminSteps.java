@@ -258,7 +258,7 @@ final class AdminSteps {
                 .ask("change no feature", 1, side -> new UpdateFeaturesRequestData().setTimeoutMs(5_000));
     }
 
-    private static IncrementalAlterConfigsRequestData change(int sort, String name, int operation, String... settings) {
+    static IncrementalAlterConfigsRequestData change(int sort, String name, int operation, String... settings) {
         AlterableConfigCollection configs = new AlterableConfigCollection();
         for (int i = 0; i < settings.length; i += 2) {
             configs.add(new AlterableConfig()
@@ -288,7 +288,7 @@ final class AdminSteps {
         return new AlterConfigsRequestData().setResources(resources);
     }
 
-    private static DescribeConfigsRequestData describe(int sort, String name, String... settings) {
+    static DescribeConfigsRequestData describe(int sort, String name, String... settings) {
         return new DescribeConfigsRequestData()
                 .setResources(List.of(new DescribeConfigsResource()
                         .setResourceType((byte) sort)

@@ -141,6 +141,12 @@ enum AllowedDifference {
             "group configs for share groups",
             "INVALID_CONFIG, and not described",
             "this type of group is not supported"),
+    FIRST_ENDPOINT_EPOCH(
+            "streams: .*",
+            "endpointInformationEpoch",
+            "epoch of the endpoint information in StreamsGroupHeartbeat",
+            "starts at a random number; Kafka starts at 0",
+            "members then notice that a new coordinator has other information"),
     NO_MARKER_WITHOUT_RECORDS(
             "(see where the log ends|write without adding) .*",
             ".*(partitions|partitionResponses)\\[1]\\.(offset|baseOffset)",

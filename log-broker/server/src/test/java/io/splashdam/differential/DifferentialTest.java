@@ -30,6 +30,8 @@ class DifferentialTest {
     private static final String[] AS_OURS = {
         "group.consumer.assignment.interval.ms=0",
         "group.initial.rebalance.delay.ms=0",
+        "group.streams.assignment.interval.ms=0",
+        "group.streams.initial.rebalance.delay.ms=0",
         "group.consumer.assignor.offload.enable=false",
         "offsets.topic.num.partitions=4",
         "transaction.state.log.num.partitions=4",
@@ -69,8 +71,15 @@ class DifferentialTest {
         List<Difference> found;
         Path data = Files.createTempDirectory(directory, "brokers");
         try (KafkaProcess process = KafkaProcess.start(data, AS_OURS);
-                Splashdam splashdam =
-                        Splashdam.open(data.resolve("ours"), Map.of("group.consumer.assignment.interval.ms", "0"));
+                Splashdam splashdam = Splashdam.open(
+                        data.resolve("ours"),
+                        Map.of(
+                                "group.consumer.assignment.interval.ms",
+                                "0",
+                                "group.streams.assignment.interval.ms",
+                                "0",
+                                "group.streams.initial.rebalance.delay.ms",
+                                "0"));
                 Side kafka = new Side(process.bootstrap());
                 Side ours = new Side(splashdam.listen(0))) {
             found = Difference.of(steps, kafka, ours);

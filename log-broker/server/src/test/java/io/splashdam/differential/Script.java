@@ -22,6 +22,7 @@ final class Script {
         TransactionSteps.add(script);
         TransactionProducerSteps.add(script);
         TransactionDataSteps.add(script);
+        StreamsGroupSteps.add(script);
         return script.steps;
     }
 

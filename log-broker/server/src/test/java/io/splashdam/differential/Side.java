@@ -13,6 +13,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -114,6 +116,19 @@ final class Side implements AutoCloseable {
                         .map(each -> new MetadataRequestTopic().setName(each))
                         .toList());
         Awaitility.await("topics " + List.of(topics)).atMost(PATIENCE).until(() -> areKnown(request));
+        return request;
+    }
+
+    /** Waits until the only setting of a request has a value. Kafka's broker learns it shortly after its controller. */
+    DescribeConfigsRequestData awaitSetting(DescribeConfigsRequestData request, String value) {
+        Awaitility.await("the value " + value)
+                .atMost(PATIENCE)
+                .until(() -> value.equals(client.ask(request, 4, DescribeConfigsResponseData.class)
+                        .results()
+                        .get(0)
+                        .configs()
+                        .get(0)
+                        .value()));
         return request;
     }
 

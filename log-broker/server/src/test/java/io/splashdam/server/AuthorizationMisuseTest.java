@@ -36,6 +36,10 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.junit.jupiter.api.AfterEach;
@@ -157,6 +161,47 @@ class AuthorizationMisuseTest {
                         .toString())
                 .contains("errorCode=" + REFUSED)
                 .doesNotContain("orders");
+    }
+
+    @Test
+    void streamsGroupNeitherRevealsNorCreatesOtherTopics() {
+        addAcls(node.broker, "ALLOW eve DESCRIBE GROUP group", "ALLOW alice DESCRIBE TOPIC changelog");
+        node.broker.topics().findOrCreateOffsets().join();
+        RawClient alice = node.as("alice");
+        assertThat(alice.ask(streamsJoin("secret"), 1, StreamsGroupHeartbeatResponseData.class)
+                        .errorCode())
+                .isEqualTo(REFUSED);
+        var join = streamsJoin("orders");
+        await().untilAsserted(() -> assertThat(alice.ask(join, 1, StreamsGroupHeartbeatResponseData.class)
+                        .toString())
+                .contains("; Unauthorized to CREATE on topics changelog."));
+        assertThat(node.broker.image().topic("changelog")).isNull();
+        var describe = new StreamsGroupDescribeRequestData().setGroupIds(List.of("group"));
+        assertThat(node.as("eve")
+                        .ask(describe, 1, StreamsGroupDescribeResponseData.class)
+                        .toString())
+                .contains("errorCode=" + REFUSED)
+                .doesNotContain("orders");
+
+        addAcls(node.broker, "ALLOW alice CREATE TOPIC changelog");
+        await().untilAsserted(() -> assertThat(alice.ask(join, 1, StreamsGroupHeartbeatResponseData.class)
+                        .activeTasks())
+                .isNotEmpty());
+    }
+
+    private static StreamsGroupHeartbeatRequestData streamsJoin(String source) {
+        var subtopology = new StreamsGroupHeartbeatRequestData.Subtopology()
+                .setSourceTopics(List.of(source))
+                .setStateChangelogTopics(
+                        List.of(new StreamsGroupHeartbeatRequestData.TopicInfo().setName("changelog")));
+        return new StreamsGroupHeartbeatRequestData()
+                .setGroupId("group")
+                .setMemberId("m")
+                .setRebalanceTimeoutMs(10_000)
+                .setActiveTasks(List.of())
+                .setStandbyTasks(List.of())
+                .setWarmupTasks(List.of())
+                .setTopology(new StreamsGroupHeartbeatRequestData.Topology().setSubtopologies(List.of(subtopology)));
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberAssignment;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -175,18 +176,24 @@ final class GroupsAdmin {
                     admin.describeConsumerGroups(List.of(group)).all(), operation, bootstrap);
             return DescribedGroup.of(all.values().iterator().next());
         }
+        if (listed.type().equalsIgnoreCase("streams")) {
+            var all = KafkaFailures.await(
+                    admin.describeStreamsGroups(List.of(group)).all(), operation, bootstrap);
+            StreamsGroupDescription streams = all.values().iterator().next();
+            return DescribedGroup.of(streams, new StreamsMembers(streams, topics::partitions).asConsumers());
+        }
         if (!listed.type().equalsIgnoreCase("classic")) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "group '" + group + "' is a " + listed.type() + " group",
-                    "this command supports groups of type consumer and classic");
+                    "this command supports groups of type consumer, streams and classic");
         }
         var all =
                 KafkaFailures.await(admin.describeClassicGroups(List.of(group)).all(), operation, bootstrap);
         return DescribedGroup.of(all.values().iterator().next());
     }
 
-    /** The common part of both types of descriptions. */
+    /** The common part of all types of descriptions. */
     private record DescribedGroup(State state, Collection<MemberDescription> members) {
         static DescribedGroup of(ConsumerGroupDescription group) {
             return new DescribedGroup(
@@ -214,6 +221,21 @@ final class GroupsAdmin {
                             null,
                             null),
                     group.members());
+        }
+
+        /** The assignor is omitted, because only the admin client of Kafka 4.4 and later returns it. */
+        static DescribedGroup of(StreamsGroupDescription group, Collection<MemberDescription> members) {
+            return new DescribedGroup(
+                    new State(
+                            group.groupId(),
+                            "Streams",
+                            address(group.coordinator()),
+                            "",
+                            group.groupState().toString(),
+                            members.size(),
+                            group.groupEpoch(),
+                            group.targetAssignmentEpoch()),
+                    members);
         }
 
         private static String address(@Nullable Node node) {

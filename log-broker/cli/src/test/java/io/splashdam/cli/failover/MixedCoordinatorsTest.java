@@ -77,8 +77,8 @@ class MixedCoordinatorsTest extends ClusterFixture {
                 producer.abortTransaction();
                 write(producer, consumer, round);
 
-                moveLeaders(ClusterImage.OFFSETS_TOPIC, round % 2 == 0 ? KAFKA : SPLASHDAM);
-                moveLeaders(ClusterImage.TRANSACTIONS_TOPIC, round % 4 < 2 ? KAFKA : SPLASHDAM);
+                moveLeaders(cluster, ClusterImage.OFFSETS_TOPIC, round % 2 == 0 ? KAFKA : SPLASHDAM);
+                moveLeaders(cluster, ClusterImage.TRANSACTIONS_TOPIC, round % 4 < 2 ? KAFKA : SPLASHDAM);
                 producer.commitTransaction();
 
                 pollUntil(consumer, () -> received.size() >= 2);
@@ -114,7 +114,7 @@ class MixedCoordinatorsTest extends ClusterFixture {
         producer.sendOffsetsToTransaction(Map.of(FIRST, new OffsetAndMetadata(number)), member.groupMetadata());
     }
 
-    private void moveLeaders(String topic, int leader) throws Exception {
+    static void moveLeaders(ProcessCluster cluster, String topic, int leader) throws Exception {
         Map<TopicPartition, Optional<NewPartitionReassignment>> order = new HashMap<>();
         cluster.partitions(topic)
                 .forEach(each -> order.put(

@@ -44,7 +44,7 @@ enum Product {
     };
 
     /** The Maven profile {@code soak} copies Kafka's jars to this directory. */
-    static final String KAFKA_JARS = "../foreign/kafka/target/lib/*";
+    static final String KAFKA_JARS = "../../log-broker/foreign/kafka/target/lib/*";
 
     final String readyLine;
 

@@ -95,6 +95,10 @@ final class StreamsGroups {
             return StreamsHeartbeatResponse.failed(ErrorCode.GROUP_ID_NOT_FOUND, message);
         }
         StreamsGroup group = stored == null ? new StreamsGroup(groupId) : stored;
+        if (request.isLeaving() && !group.isEmpty()) {
+            // As in Kafka, a member that has just been fenced can still stop the application.
+            stateOf(groupId).noteShutdown(request);
+        }
         GroupError groupError = StreamsMembership.check(group, request, config.maxSize());
         if (groupError != null) {
             return StreamsHeartbeatResponse.failed(groupError);
@@ -156,7 +160,6 @@ final class StreamsGroups {
     private StreamsHeartbeatResponse leave(
             StreamsGroup group, StreamsHeartbeatRequest request, DecisionBuilder decisionBuilder) {
         StreamsMember member = Objects.requireNonNull(group.member(request.memberId()));
-        stateOf(group.groupId()).noteShutdown(request);
         if (request.memberEpoch() == CurrentAssignment.LEAVE_GROUP_STATIC_MEMBER_EPOCH) {
             decisionBuilder.append(StreamsMembership.away(group, member));
         } else {

@@ -30,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -71,6 +72,8 @@ final class StreamsCoordinators {
         kafkasSettings.put("group.streams.assignors", List.of(OurAssignorInKafka.class.getName()));
         kafkasSettings.put("group.streams.initial.rebalance.delay.ms", 0);
         kafkasSettings.put("group.streams.assignment.interval.ms", 0);
+        // Kafka 4.4 assigns no warm-up tasks, but otherwise caches the targets of members that were removed.
+        kafkasSettings.put("group.streams.num.warmup.replicas", 0);
         kafkasSettings.putAll(settings);
         load(List.of(), List.of());
     }
@@ -171,7 +174,11 @@ final class StreamsCoordinators {
             assertThat(own.endpoints() == null ? knownEndpoints : own.endpoints())
                     .containsExactlyInAnyOrderElementsOf(KafkaStreamsMessages.endpoints(theirs));
             assertThat(group().state().kafkaName()).isEqualTo(kafka.streamsState(GROUP));
-            assertThat(contents(log)).isEqualTo(contents(kafka.log()));
+            Map<String, String> expected = contents(kafka.log());
+            Map<String, String> actual = contents(log);
+            assertThat(actual.keySet()).isEqualTo(expected.keySet());
+            actual.forEach((key, value) ->
+                    assertThat(value).as("the record with the key %s", key).isEqualTo(expected.get(key)));
         }
         return own;
     }
@@ -184,10 +191,10 @@ final class StreamsCoordinators {
     }
 
     /** Returns the last value of each key. Omits the hash of the topics, and the time of a delayed assignment. */
-    private Map<ByteBuffer, String> contents(List<CoordinatorRecord> records) {
+    private Map<String, String> contents(List<CoordinatorRecord> records) {
         Map<ByteBuffer, byte[]> last = new HashMap<>();
         records.forEach(record -> last.put(ByteBuffer.wrap(record.key()), record.value()));
-        Map<ByteBuffer, String> contents = new HashMap<>();
+        Map<String, String> contents = new HashMap<>();
         last.forEach((key, value) -> {
             if (value != null && StreamsGroupRecords.isOneOf(key.getShort(0))) {
                 byte[] kept = value.clone();
@@ -196,7 +203,8 @@ final class StreamsCoordinators {
                 } else if (key.getShort(0) == TARGET_RECORD && config.streams().initialRebalanceDelayMs() > 0) {
                     kept = Arrays.copyOf(kept, EPOCH_END);
                 }
-                contents.put(key, java.util.HexFormat.of().formatHex(kept));
+                contents.put(
+                        HexFormat.of().formatHex(key.array()), HexFormat.of().formatHex(kept));
             }
         });
         return contents;

@@ -17,6 +17,7 @@ import io.splashdam.coordinator.group.streams.Topology.CopartitionGroup;
 import io.splashdam.coordinator.group.streams.Topology.InternalTopic;
 import io.splashdam.coordinator.group.streams.Topology.Subtopology;
 import io.splashdam.coordinator.group.streams.UserEndpoint;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +50,9 @@ final class StreamsSimulation {
     /** Kafka 4.4 fails to answer members with endpoints while topics are missing, so their topics do not change. */
     private final boolean hasEndpoints;
 
+    /** Unlike in Kafka, a shutdown ends when all static members are away. Only groups without them are shut down. */
+    private final boolean hasStaticMembers;
+
     private int names;
 
     StreamsSimulation(long seed, Map<String, Integer> seen) {
@@ -57,6 +61,7 @@ final class StreamsSimulation {
         standbyReplicas = random.nextInt(3);
         hasInitialDelay = random.nextInt(4) == 0;
         hasEndpoints = random.nextBoolean();
+        hasStaticMembers = random.nextInt(4) > 0;
         coordinators = new StreamsCoordinators(Map.of(
                 "group.streams.num.standby.replicas", String.valueOf(standbyReplicas),
                 "group.streams.initial.rebalance.delay.ms", hasInitialDelay ? "3000" : "0",
@@ -212,7 +217,7 @@ final class StreamsSimulation {
 
         Client(int number, int process) {
             this.process = process;
-            this.instanceId = number >= 4 ? "instance" + number : null;
+            this.instanceId = hasStaticMembers && number >= 4 ? "instance" + number : null;
             restart();
         }
 
@@ -282,6 +287,10 @@ final class StreamsSimulation {
         private StreamsHeartbeatResponse send(int sentEpoch, @Nullable Topology topology) {
             boolean isJoining = sentEpoch == 0;
             boolean hasTasks = isJoining || !owned.equals(reported);
+            // Kafka loses the offsets of a member that creates the group or replaces itself, and uses older ones after
+            // a delay.
+            boolean isKept = !hasInitialDelay && coordinators.group() != null && (!isJoining || instanceId == null);
+            boolean hasOffsets = isKept && random.nextInt(5) == 0;
             var request = new StreamsHeartbeatRequest(
                     GROUP,
                     memberId,
@@ -297,13 +306,13 @@ final class StreamsSimulation {
                     isJoining ? "process" + process : null,
                     isJoining && hasEndpoints && process > 0 ? new UserEndpoint("host", 40_000 + process) : null,
                     isJoining && process > 0 ? new TreeMap<>(Map.of("zone", "z" + process % 2)) : null,
-                    hasInitialDelay || random.nextInt(5) > 0
+                    !hasOffsets
                             ? null
                             : new TreeMap<>(Map.of(new TaskId("0", random.nextInt(3)), random.nextLong(100))),
                     null,
-                    random.nextInt(300) == 0,
+                    !hasStaticMembers && !members().isEmpty() && random.nextInt(200) == 0,
                     "client",
-                    java.net.InetAddress.getLoopbackAddress().toString());
+                    InetAddress.getLoopbackAddress().toString());
             StreamsHeartbeatResponse response = coordinators.heartbeat(request, endpoints);
             count(response.error());
             response.statuses().forEach(status -> count(status.code()));

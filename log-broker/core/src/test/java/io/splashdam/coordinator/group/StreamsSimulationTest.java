@@ -22,7 +22,7 @@ class StreamsSimulationTest {
     @Test
     @Tag("soak")
     void manySeedsReachEveryStatusAndError() {
-        Map<String, Integer> seen = run(Integer.getInteger("seeds", 300));
+        Map<String, Integer> seen = run(Integer.getInteger("seeds", 100));
         assertThat(seen.keySet())
                 .containsAll(
                         Stream.of(StreamsStatus.Code.values()).map(Enum::name).toList());

@@ -193,6 +193,7 @@ public final class StreamsHeartbeat {
         }
         startTimers(member, timers, settings, now);
         state.updateOffsets(request);
+        state.endShutdownIfStopped(draft.original());
         state.noteShutdown(request);
         if (!Objects.equals(metadata.endpoint(), before.metadata().endpoint())
                 || hasOtherTasks && metadata.endpoint() != null) {

@@ -3,6 +3,7 @@ package io.splashdam.coordinator.group.streams;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.coordinator.ClockReading;
 import io.splashdam.coordinator.GroupMemory;
+import io.splashdam.coordinator.group.consumer.CurrentAssignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,15 @@ public final class TransientState {
     public void noteShutdown(StreamsHeartbeatRequest request) {
         if (request.isShutdownRequested() && shutdownRequestedBy == null) {
             shutdownRequestedBy = request.memberId();
+        }
+    }
+
+    /** Ends a shutdown after all members have stopped. Static members remain in the group while they are away. */
+    void endShutdownIfStopped(StreamsGroup group) {
+        if (shutdownRequestedBy != null
+                && group.members().stream()
+                        .allMatch(member -> member.epoch() == CurrentAssignment.LEAVE_GROUP_STATIC_MEMBER_EPOCH)) {
+            shutdownRequestedBy = null;
         }
     }
 
