@@ -26,8 +26,8 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
     /** A key-value store whose entries do not expire. */
     public static final StoreShape KEY_VALUE = new StoreShape(Kind.KEY_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false);
 
-    /** The additional retention time of changelogs in Kafka Streams. */
-    private static final long ADDITIONAL_RETENTION_MS = 24 * 60 * 60 * 1000L;
+    /** How much longer than a versioned store its changelog keeps all versions, as in Kafka Streams. */
+private static final long ADDITIONAL_COMPACTION_LAG_MS = 24 * 60 * 60 * 1000L;
 
     private static final long MIN_SEGMENT_MS = 60_000L;
     private static final int SEGMENT_BYTES = Long.BYTES;
@@ -200,12 +200,16 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
         return timeMs(key, at, length) / segmentMs;
     }
 
-    /** Returns the topic settings that the changelog of such a store requires. */
-    public Map<String, String> changelogConfig() {
+    /**
+     * Returns the topic settings that the changelog of such a store requires.
+     *
+     * @param additionalRetentionMs how much longer than the store the changelog keeps windows and sessions
+     */
+    public Map<String, String> changelogConfig(long additionalRetentionMs) {
         if (kind == Kind.KEY_VALUE) {
             return Map.of("cleanup.policy", "compact");
         }
-        long retained = retentionMs + ADDITIONAL_RETENTION_MS;
+        long retained = retentionMs + (kind == Kind.VERSIONED ? ADDITIONAL_COMPACTION_LAG_MS : additionalRetentionMs);
         if (kind == Kind.VERSIONED) {
             return Map.of(
                     "cleanup.policy",

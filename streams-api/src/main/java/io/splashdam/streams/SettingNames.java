@@ -141,5 +141,5 @@ interface SettingNames {
     String RACK_AWARE_ASSIGNMENT_TRAFFIC_COST_DOC = "The cost of reading a partition from another rack.";
     String STATESTORE_CACHE_MAX_BYTES_DOC =
             "The heap for the caches of all stores, in bytes. With 0, tables emit every update.";
-    String TASK_TIMEOUT_MS_DOC = "How long tasks retry after the cluster has not responded, in milliseconds.";
+    String TASK_TIMEOUT_MS_DOC = "Has no effect. Tasks wait for a cluster that does not respond.";
 }

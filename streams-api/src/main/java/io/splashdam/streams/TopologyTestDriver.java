@@ -218,7 +218,7 @@ public class TopologyTestDriver implements Closeable {
         this.nowMs = initialMs;
         TaskBuilder.check(topology, serdes, !isOneTask);
         log.onCommitted(this::onWritten);
-        this.globals = new GlobalStores(config.applicationId(), formatted, serdes, config.metrics(), log, stores);
+        this.globals = new GlobalStores(config.applicationId(), formatted, serdes, config.handlers(), config.metrics(), log, stores);
         globals.open(nowMs);
         if (FoundSources.patterns(topology).isEmpty()) {
             begin();

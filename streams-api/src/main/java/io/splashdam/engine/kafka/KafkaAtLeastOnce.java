@@ -62,6 +62,12 @@ final class KafkaAtLeastOnce implements OutputTransaction {
                 e -> KafkaFailure.ofWrite(settings, applicationId, e));
     }
 
+    /** Returns true, because the producer sends its records at the latest when it is closed. */
+    @Override
+    public boolean writesWithoutCommit() {
+        return true;
+    }
+
     private Producer<byte[], byte[]> producer() {
         throwFailure();
         Producer<byte[], byte[]> open = producer;

@@ -1,5 +1,8 @@
 package io.splashdam.engine.runtime;
 
+import java.time.Duration;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.config.NumericSetting;
 import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
@@ -90,6 +93,20 @@ public record EngineConfig(
     /** Returns true if tables forward only the last value of each key per commit. */
     public boolean isCaching() {
         return maxCacheBytes > 0;
+    }
+
+    /** Returns {@code max.task.idle.ms}: how long a task waits for an empty partition. */
+    long maxTaskIdleMs() {
+        return number(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0);
+    }
+
+    /** Returns {@code windowstore.changelog.additional.retention.ms}. */
+    long additionalWindowRetentionMs() {
+        return number(StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG, Duration.ofDays(1).toMillis());
+    }
+
+    private long number(String key, long byDefault) {
+        return NumericSetting.number(key, serdes.appConfigs().get(key), byDefault);
     }
 
     /** Returns the name of a store's changelog. */

@@ -49,6 +49,7 @@ public final class GlobalStores implements AutoCloseable {
     private final String applicationId;
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
+private final ExceptionHandlers handlers;
     private final StreamsMetrics metrics;
     private final LogClient logClient;
     private final StoreOpener opener;
@@ -86,13 +87,14 @@ public final class GlobalStores implements AutoCloseable {
     public GlobalStores(
             String applicationId,
             ProcessorTopology topology,
-            DefaultSerdes serdes,
+            DefaultSerdes serdes, ExceptionHandlers handlers,
             StreamsMetrics metrics,
             LogClient logClient,
             StoreOpener opener) {
         this.applicationId = applicationId;
         this.topology = topology;
         this.serdes = serdes;
+this.handlers = topology.globals().isEmpty() ? handlers : handlers.forGlobalStores();
         this.metrics = metrics;
         this.logClient = logClient;
         this.opener = opener;
@@ -158,13 +160,9 @@ public final class GlobalStores implements AutoCloseable {
         try {
             TaskBuilder.Environment environment = new TaskBuilder.Environment(
                     applicationId,
-                    topic -> {
-                        throw new IllegalStateException(
-                                "Expected a global store to write to no topic, but it writes to " + topic);
-                    },
-                    serdes,
-                    // Dead-letter records would need a transaction, which global stores do not have.
-                    ExceptionHandlers.failing(),
+                    new GlobalOutputs(),
+serdes,
+                    handlers,
                     metrics,
                     false,
                     Map.of(),

@@ -1,5 +1,6 @@
 package io.splashdam.engine.runtime;
 
+import java.util.stream.Stream;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
@@ -11,8 +12,8 @@ import java.util.function.Predicate;
 
 /**
  * Orders the records of a task that reads several partitions: the next record always comes from the partition whose
- * next record is the oldest. As in Kafka Streams with {@code max.task.idle.ms=0}, only records that exist are ordered.
- * The task does not wait for records that have not been written yet.
+ * next record is the oldest. Records that exist are always ordered. For records that have not been written yet, the
+ * task waits until their partition has been empty for {@code max.task.idle.ms} (KIP-695).
  *
  * <pre>
  *   a  5 7 9      ─► 5 (a)  6 (b)  7 (a)     9 (a) follows only when b has been read to its end
@@ -24,7 +25,7 @@ import java.util.function.Predicate;
 final class InputOrder {
     /**
      * The maximum size of the held keys and values in bytes. Above this size, the task no longer waits for partitions
-     * without records.
+     * without records, unless it is idling. Then it pauses the others.
      */
     static final long MAX_WAITING_BYTES = 4 << 20;
 
@@ -40,15 +41,50 @@ final class InputOrder {
     private final SourceBatch run = new SourceBatch();
     private long waitingBytes;
 
-    InputOrder(List<TopicPartition> partitions) {
-        inputs = partitions.stream().map(Input::new).toArray(Input[]::new);
+    private final long maxIdleMs;
+    private long nowMs;
+
+    InputOrder(List<TopicPartition> partitions, long maxIdleMs, long nowMs) {
+        this.inputs = partitions.stream().map(partition -> new Input(partition, nowMs)).toArray(Input[]::new);
+        this.maxIdleMs = maxIdleMs;
+        this.nowMs = nowMs;
+    }
+
+    /** Sets the wall-clock time. */
+    void wallClock(long timeMs) {
+        nowMs = timeMs;
+    }
+
+    /** Returns true if the task waits for a partition that has not been empty for long enough. */
+    boolean isIdling() {
+        for (Input input : inputs) {
+            if (isIdling(input)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isIdling(Input input) {
+        return maxIdleMs > 0 && input.pieces.isEmpty() && nowMs - input.lastRecordMs < maxIdleMs;
+    }
+
+    /** Returns the partitions from which no more records should be read for now. */
+    Stream<TopicPartition> fullPartitions() {
+        return waitingBytes > MAX_WAITING_BYTES && isIdling()
+                ? Stream.of(inputs).filter(input -> !input.pieces.isEmpty()).map(input -> input.partition)
+                : Stream.empty();
     }
 
     private static final class Input {
         final TopicPartition partition;
         final Deque<BufferedBatch> pieces = new ArrayDeque<>();
 
-        Input(TopicPartition partition) {
+        /** The wall-clock time at which the last record was processed, or the task was started. */
+        long lastRecordMs;
+
+        Input(TopicPartition partition, long nowMs) {
+            this.lastRecordMs = nowMs;
             this.partition = partition;
         }
 
@@ -80,6 +116,9 @@ final class InputOrder {
         if (isEmpty() && isAlone(read.partition(), isReadToEnd)) {
             // The batch is processed at once, so it need not be copied.
             task.accept(read);
+if (read.records().count() > 0) {
+input(read.partition()).lastRecordMs = nowMs;
+}
             return;
         }
         add(read);
@@ -88,8 +127,8 @@ final class InputOrder {
 
     private boolean isAlone(TopicPartition partition, Predicate<TopicPartition> isReadToEnd) {
         for (Input input : inputs) {
-            if (!input.partition.equals(partition) && !isReadToEnd.test(input.partition)) {
-                return false;
+            if (!input.partition.equals(partition) && (isIdling(input) || !isReadToEnd.test(input.partition))) {
+return false;
             }
         }
         return true;
@@ -150,7 +189,7 @@ final class InputOrder {
             for (Input input : inputs) {
                 releaseEmptyBatches(input, task);
                 if (input.pieces.isEmpty()) {
-                    isAwaited |= waitingBytes <= MAX_WAITING_BYTES && !isReadToEnd.test(input.partition);
+                    isAwaited |= isIdling(input) || (waitingBytes <= MAX_WAITING_BYTES && !isReadToEnd.test(input.partition));
                 } else if (oldest == null) {
                     oldest = input;
                 } else if (input.headMs() < oldest.headMs()) {
@@ -187,6 +226,7 @@ final class InputOrder {
             to++;
         }
         piece.next = to;
+input.lastRecordMs = nowMs;
         boolean isUsedUp = to == rows.count();
         if (from == 0 && isUsedUp) {
             task.accept(piece.batch);

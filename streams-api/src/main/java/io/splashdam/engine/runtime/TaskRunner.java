@@ -1,5 +1,6 @@
 package io.splashdam.engine.runtime;
 
+import java.util.stream.Stream;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.task.CommitMetadata;
@@ -59,6 +60,9 @@ final class TaskRunner {
     private Predicate<TopicPartition> isAtEnd = partition -> true;
     private boolean hasUncommitted;
     private long nowMs;
+
+/** Tasks wait for empty partitions only if they have a source, whose thread processes their records later. */
+private long maxIdleMs;
 
     /**
      * The task that reads a partition.
@@ -153,8 +157,8 @@ final class TaskRunner {
                 }
             }
         }
-        if (!part.stores().isEmpty() && read.size() > 1) {
-            orders.put(task.id(), new InputOrder(read));
+        if ((!part.stores().isEmpty() || maxIdleMs > 0) && read.size() > 1) {
+orders.put(task.id(), new InputOrder(read, maxIdleMs, nowMs));
         }
     }
 
@@ -238,6 +242,7 @@ final class TaskRunner {
     void setSource(RecordSource source) {
         isReadToEnd = source::isReadToEnd;
         isAtEnd = source::isAtEnd;
+maxIdleMs = config.maxTaskIdleMs();
     }
 
     /**
@@ -302,9 +307,9 @@ final class TaskRunner {
         }
     }
 
-    /** Returns true if records are held until older records of other partitions arrive. */
+    /** Returns true if records are held that {@link #processWaiting} would process. */
     boolean hasWaiting() {
-        return orders.values().stream().anyMatch(order -> !order.isEmpty());
+        return orders.values().stream().anyMatch(order -> !order.isEmpty() && !order.isIdling());
     }
 
     private static void extractTimes(Reader reader, SourceBatch batch) {
@@ -341,6 +346,9 @@ final class TaskRunner {
      */
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
+if (maxIdleMs > 0) {
+orders.values().forEach(order -> order.wallClock(nowMs));
+}
         boolean hasPunctuated = false;
         try {
             for (Task task : upstreamFirst) {
@@ -410,6 +418,13 @@ final class TaskRunner {
 
     /** Returns the inputs of the tasks that should receive no more records for now. */
     Set<TopicPartition> saturatedInputs() {
+        Set<TopicPartition> waitingForCalls = inputsWaitingForCalls();
+        return maxIdleMs <= 0
+                ? waitingForCalls
+                : Stream.concat(waitingForCalls.stream(), orders.values().stream().flatMap(InputOrder::fullPartitions)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private Set<TopicPartition> inputsWaitingForCalls() {
         List<Task> saturated = deferred.saturated();
         if (saturated.isEmpty()) {
             return Set.of();

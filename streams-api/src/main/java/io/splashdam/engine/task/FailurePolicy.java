@@ -1,5 +1,6 @@
 package io.splashdam.engine.task;
 
+import java.util.Objects;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
@@ -59,13 +60,18 @@ final class FailurePolicy implements OperatorFailureHandler {
      * ones. Returns false if an unreadable record stops the application anyway.
      */
     boolean isDeserializingEagerly() {
-        return !handlers.failsReading();
+        return !handlers.failsReading() || hasDeadLettersOnFailure();
     }
 
     /** Returns the handler for the exceptions of operators, or null if every exception stops the application. */
     @Nullable
     OperatorFailureHandler failureHandler() {
-        return handlers.failsProcessing() ? null : this;
+        return handlers.failsProcessing() && !hasDeadLettersOnFailure() ? null : this;
+    }
+
+    /** Returns true if the default handlers must be called too, because their dead letters would be written. */
+    private boolean hasDeadLettersOnFailure() {
+        return handlers.deadLetterTopic() != null && outputs.writesWithoutCommit();
     }
 
     /**
@@ -97,7 +103,7 @@ final class FailurePolicy implements OperatorFailureHandler {
             throw handlerFailed(source, in.origin(row), cause, e);
         }
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
-            throw new OperatorFailure(source, in.origin(row), cause);
+            throw stop(new OperatorFailure(source, in.origin(row), cause), response.deadLetterQueueRecords());
         }
         skip(response.deadLetterQueueRecords());
     }
@@ -128,7 +134,7 @@ final class FailurePolicy implements OperatorFailureHandler {
             throw handlerFailed(operator, origin, cause, e);
         }
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
-            throw new OperatorFailure(operator, origin, cause);
+throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
         }
         skip(response.deadLetterQueueRecords());
     }
@@ -192,7 +198,7 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     private void decide(ProductionExceptionHandler.Response response, String sink, int origin, RuntimeException cause) {
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
-            throw new OperatorFailure(sink, origin, cause);
+            throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
         }
         skip(response.deadLetterQueueRecords());
     }
@@ -243,6 +249,18 @@ final class FailurePolicy implements OperatorFailureHandler {
     private ErrorHandlerContext describePunctuation(String operator) {
         return new DefaultErrorHandlerContext(
                 null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null);
+    }
+
+    /** Writes the dead letters of a failure if that is possible without a commit, and returns the failure. */
+    private OperatorFailure stop(OperatorFailure failure, List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        try {
+            if (outputs.writesWithoutCommit()) {
+                deadLetters.forEach(this::write);
+            }
+        } catch (RuntimeException e) {
+            Objects.requireNonNull(failure.getCause()).addSuppressed(e);
+        }
+        return failure;
     }
 
     private void skip(List<ProducerRecord<byte[], byte[]>> deadLetters) {

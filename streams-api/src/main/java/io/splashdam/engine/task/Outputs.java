@@ -12,6 +12,11 @@ public interface Outputs {
      */
     TopicOutput topic(String topic);
 
+    /** Returns true if records reach the log even if no commit follows. */
+    default boolean writesWithoutCommit() {
+        return false;
+    }
+
     /** Writes records to one topic. */
     interface TopicOutput {
         /** Returns the number of partitions of the topic. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.streams.StreamsConfig;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,6 @@ public record ExceptionHandlers(
         ProductionExceptionHandler production,
         @Nullable String deadLetterTopic,
         Map<String, ?> settings) {
-    private static final ExceptionHandlers FAILING = new ExceptionHandlers(
-            new LogAndFailExceptionHandler(),
-            new LogAndFailProcessingExceptionHandler(),
-            new DefaultProductionExceptionHandler(),
-            null);
-
     /** Configures the handlers. */
     public ExceptionHandlers {
         Map<String, Object> configs = new HashMap<>(settings);
@@ -45,7 +40,7 @@ public record ExceptionHandlers(
 
     /** Returns handlers that stop the application at the first record that cannot be handled. */
     public static ExceptionHandlers failing() {
-        return FAILING;
+        return new ExceptionHandlers(new LogAndFailExceptionHandler(), new LogAndFailProcessingExceptionHandler(), new DefaultProductionExceptionHandler(), null);
     }
 
     /** Returns a copy with another deserialization exception handler. */
@@ -66,6 +61,15 @@ public record ExceptionHandlers(
     /** Returns a copy with another dead letter topic, or with none for null. */
     public ExceptionHandlers withDeadLetterTopic(@Nullable String topic) {
         return new ExceptionHandlers(deserialization, processing, production, topic, settings);
+    }
+
+    /**
+     * Returns the handlers of global stores. They include the processing exception handler only if {@code
+     * processing.exception.handler.global.enabled} is true.
+     */
+    public ExceptionHandlers forGlobalStores() {
+        Object isEnabled = settings.get(StreamsConfig.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED_CONFIG);
+        return failsProcessing() || Boolean.parseBoolean(String.valueOf(isEnabled)) ? this : withProcessing(new LogAndFailProcessingExceptionHandler());
     }
 
     /** Returns true if every unreadable record stops the application, so that records can be deserialized lazily. */

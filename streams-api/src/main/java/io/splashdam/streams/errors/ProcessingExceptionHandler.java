@@ -96,7 +96,7 @@ public interface ProcessingExceptionHandler extends Configurable {
             return new Response(Result.FAIL, null);
         }
 
-        /** Stops the application. The dead letters are not written. */
+        /** Stops the application. The dead letters are written only with at-least-once processing on a cluster. */
         public static Response fail(List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords) {
             return new Response(Result.FAIL, deadLetterQueueRecords);
         }

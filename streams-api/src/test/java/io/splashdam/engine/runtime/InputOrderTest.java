@@ -2,6 +2,8 @@ package io.splashdam.engine.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.RecordBatch;
 import java.util.ArrayList;
@@ -18,6 +20,45 @@ class InputOrderTest {
     private static final List<TopicPartition> PARTITIONS =
             List.of(new TopicPartition("a", 0), new TopicPartition("b", 0), new TopicPartition("c", 0));
 
+    @Test
+    void taskWaitsUntilAPartitionHasBeenEmptyForTheIdleTime() {
+        InputOrder order = new InputOrder(PARTITIONS.subList(0, 2), 100, 1_000);
+        List<Long> processed = new ArrayList<>();
+        Consumer<SourceBatch> task = batch -> processed.add(batch.records().timestampMs(0));
+
+        order.take(record(0, 7, 1), InputOrder.ALL_READ, task);
+        order.wallClock(1_099);
+        order.take(record(1, 5, 1), InputOrder.ALL_READ, task);
+        order.wallClock(1_198);
+        order.release(InputOrder.ALL_READ, task);
+        assertThat(processed).containsExactly(5L);
+
+        order.wallClock(1_199);
+        order.release(InputOrder.ALL_READ, task);
+        assertThat(processed).containsExactly(5L, 7L);
+    }
+
+    @Test
+    void fullPartitionIsPausedWhileTheTaskIsIdling() {
+        InputOrder order = new InputOrder(PARTITIONS.subList(0, 2), 100, 1_000);
+
+        order.take(record(0, 7, (int) InputOrder.MAX_WAITING_BYTES + 1), InputOrder.ALL_READ, batch -> {});
+        assertThat(order.fullPartitions()).containsExactly(PARTITIONS.get(0));
+
+        order.wallClock(1_100);
+        assertThat(order.fullPartitions()).isEmpty();
+    }
+
+    private static SourceBatch record(int partition, long timestampMs, int valueBytes) {
+        SourceBatch batch = new SourceBatch();
+        RecordBatch rows = batch.begin(PARTITIONS.get(partition), 0);
+        rows.keys().addNull();
+        rows.values().addBytesOrNull(new byte[valueBytes]);
+        rows.endRow(timestampMs, 0);
+        batch.end(1, valueBytes);
+        return batch;
+    }
+
     static long[] seeds() {
         return new Random(11).longs(200).toArray();
     }
@@ -27,7 +68,7 @@ class InputOrderTest {
     @MethodSource("seeds")
     void oldestRecordComesNextAndOffsetsHaveNoGap(long seed) {
         Random random = new Random(seed);
-        InputOrder order = new InputOrder(PARTITIONS);
+        InputOrder order = new InputOrder(PARTITIONS, 0, 0);
         // The timestamps by partition. The index in the list is the offset.
         Map<TopicPartition, List<Long>> written = new HashMap<>();
         PARTITIONS.forEach(partition -> written.put(partition, new ArrayList<>()));

@@ -76,7 +76,7 @@ public final class PartitionedDriver implements AutoCloseable {
                 return globals.store(store);
             }
         };
-        this.globals = new GlobalStores("test", topology, serdes, config.metrics(), log, stores);
+        this.globals = new GlobalStores("test", topology, serdes, config.handlers(), config.metrics(), log, stores);
         globals.open(0);
         for (List<SubTopology> group : taskPlan.groups()) {
             Engine engine = new Engine(topology, taskPlan, config, log, stores);
