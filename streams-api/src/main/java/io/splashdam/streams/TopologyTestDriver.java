@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.app.Artifact;
 import io.splashdam.engine.app.FoundSources;
@@ -217,8 +218,10 @@ public class TopologyTestDriver implements Closeable {
         this.serdes = config.serdes();
         this.nowMs = initialMs;
         TaskBuilder.check(topology, serdes, !isOneTask);
-        log.onCommitted(this::onWritten);
-        this.globals = new GlobalStores(config.applicationId(), formatted, serdes, config.handlers(), config.metrics(), log, stores);
+log.onCommitted(this::onWritten);
+        // In the driver of Kafka Streams, global stores skip unreadable records regardless of the settings.
+        ExceptionHandlers ofGlobals = topology.globals().isEmpty() ? config.handlers() : config.handlers().withDeserialization(new LogAndContinueExceptionHandler());
+        this.globals = new GlobalStores(config.applicationId(), formatted, serdes, ofGlobals, config.metrics(), log, stores);
         globals.open(nowMs);
         if (FoundSources.patterns(topology).isEmpty()) {
             begin();

@@ -2,6 +2,10 @@ package io.splashdam.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.Admin;
+import java.util.Map;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +27,12 @@ class SettingsOnAClusterTest {
     void idlesForTheTableAndWritesADeadLetterWhenItStops(Library library) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             Topics topics = new Topics(splashdam.listen(0));
-            topics.create(List.of("orders", "prices", "signals", "started", "out", "dead"));
+            topics.create(List.of("orders", "prices", "signals", "out", "dead"));
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", topics.bootstrap()))) {
+                // Only the configured partitioner writes the key to partition 0, which is read.
+                assertThat(Utils.toPositive(Utils.murmur2(new byte[] {'k'})) % 3).isNotZero();
+                admin.createTopics(List.of(new NewTopic("started", 3, (short) 1))).all().get();
+            }
             topics.write(List.of(record("orders", 20, "good"), record("orders", 40, "bad"), record("signals", 1, "x")));
             try (Program program = new Program(library.classPath(), temp, SettingsOnACluster.class.getName(), topics.bootstrap())) {
                 assertThat(topics.read("started", 1, program)).as(program.output()).containsExactly("k x 1");

@@ -1,5 +1,6 @@
 package io.splashdam.engine.app;
 
+import java.util.stream.Stream;
 import io.splashdam.config.NearestKey;
 import io.splashdam.config.NumericSetting;
 import io.splashdam.engine.runtime.Exchange;
@@ -165,7 +166,7 @@ public final class StreamsSettings {
                 bytes("commit.max.bytes", byDefault.maxCommitBytes()),
                 bytes("state.memory", byDefault.stateMemoryBytes()),
                 number("state.flush.interval.ms", byDefault.stateFlushIntervalMs()),
-                choice("auto.offset.reset", byDefault.offsetReset()),
+                choice(keyOfMainConsumer("auto.offset.reset"), byDefault.offsetReset()),
                 exchange(),
                 number("repartition.purge.interval.ms", byDefault.purgeIntervalMs()),
                 HandlerSettings.of(settings, asGiven),
@@ -237,6 +238,11 @@ public final class StreamsSettings {
                 throw new IllegalArgumentException(
                         key + "=" + text + ": expected exactly_once (or exactly_once_v2) or at_least_once");
         };
+    }
+
+    /** Returns the most specific of the names under which a setting of the main consumers is given. */
+    private String keyOfMainConsumer(String key) {
+        return Stream.of(StreamsConfig.mainConsumerPrefix(key), StreamsConfig.consumerPrefix(key)).filter(settings::containsKey).findFirst().orElse(key);
     }
 
     private OffsetReset choice(String key, OffsetReset byDefault) {

@@ -57,7 +57,7 @@ final class KafkaAtLeastOnce implements OutputTransaction {
         return sent.topic(
                 topic,
                 partitions,
-                settings.maxRecordBytes(),
+                settings,
                 this::producer,
                 e -> KafkaFailure.ofWrite(settings, applicationId, e));
     }

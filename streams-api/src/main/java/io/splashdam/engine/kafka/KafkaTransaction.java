@@ -122,7 +122,7 @@ final class KafkaTransaction implements OutputTransaction {
             throw new StartFailure("The topology writes to topic " + topic
                     + ", which does not exist. Create the topic before you start the application");
         }
-        return sent.topic(topic, partitions, settings.maxRecordBytes(), this::beginIfNecessary, this::convert);
+        return sent.topic(topic, partitions, settings, this::beginIfNecessary, this::convert);
     }
 
     /** Begins a transaction if none is open, and returns the producer. */

@@ -38,18 +38,17 @@ final class SentRecords {
     /**
      * Returns the output for a topic.
      *
-     * @param maxRecordBytes the producer's {@code max.request.size}. A larger record would make the whole transaction
+     * @param settings contain the producer's {@code max.request.size}. A larger record would make the whole transaction
      *     fail.
      * @param meaning converts an exception that the producer throws from {@code send}
      */
     TopicOutput topic(
             String name,
-            int partitions,
-            int maxRecordBytes,
+            int partitions, ClientSettings settings,
             ProducerProvider producerProvider,
             Function<KafkaException, RuntimeException> meaning) {
         return topics.computeIfAbsent(
-                name, any -> new Topic(name, partitions, maxRecordBytes, producerProvider, meaning));
+                name, any -> new Topic(name, partitions, settings, producerProvider, meaning));
     }
 
     boolean isKnown(String name) {
@@ -105,16 +104,17 @@ final class SentRecords {
         private final String name;
         private final ProducerProvider producerProvider;
         private final int maxRecordBytes;
+private final boolean hasPartitioner;
         private final Function<KafkaException, RuntimeException> meaning;
         private final PartitionEnd[] ends;
 
         Topic(
                 String name,
-                int partitions,
-                int maxRecordBytes,
+                int partitions, ClientSettings settings,
                 ProducerProvider producerProvider,
                 Function<KafkaException, RuntimeException> meaning) {
-            this.maxRecordBytes = maxRecordBytes;
+            this.maxRecordBytes = settings.maxRecordBytes();
+this.hasPartitioner = settings.hasPartitioner();
             this.meaning = meaning;
             this.name = name;
             this.producerProvider = producerProvider;
@@ -143,19 +143,29 @@ final class SentRecords {
                 int valueAt,
                 int valueLength,
                 List<Header> headers) {
-            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-                    name,
-                    partition,
-                    timestampMs,
+            boolean isAny = partition == ANY_PARTITION && hasPartitioner;
+ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                    name, isAny ? null : partition, timestampMs,
                     copy(key, keyAt, keyLength),
                     copy(value, valueAt, valueLength),
                     headers.isEmpty() ? null : headers);
             Producer<byte[], byte[]> producer = producerProvider.producer();
             try {
-                producer.send(record, ends[partition]);
+                producer.send(record, isAny ? this::onPartitioned : ends[partition]);
             } catch (KafkaException e) {
                 throw meaning.apply(e);
             }
+        }
+
+        @Override
+        public boolean hasPartitioner() {
+            return hasPartitioner;
+        }
+
+        /** The producer may know partitions that were added after the start. Their ends are not tracked. */
+        private void onPartitioned(@Nullable RecordMetadata metadata, @Nullable Exception exception) {
+            int partition = metadata == null ? ANY_PARTITION : metadata.partition();
+            (partition >= 0 && partition < ends.length ? ends[partition] : new PartitionEnd()).onCompletion(metadata, exception);
         }
 
         private static byte @Nullable [] copy(byte[] bytes, int at, int length) {

@@ -19,6 +19,14 @@ public interface Outputs {
 
     /** Writes records to one topic. */
     interface TopicOutput {
+        /** Lets the output choose the partition; see {@link #hasPartitioner}. */
+        int ANY_PARTITION = -1;
+
+        /** Returns true if the application has configured how the producer chooses partitions. */
+        default boolean hasPartitioner() {
+            return false;
+        }
+
         /** Returns the number of partitions of the topic. */
         int partitionCount();
 

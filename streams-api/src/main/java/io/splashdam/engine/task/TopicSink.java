@@ -33,7 +33,8 @@ final class TopicSink implements Operator {
     private final String name;
     private final @Nullable RowPartitioner partitioner;
     private final int keyEndBytes;
-    private int partitionWithoutKey;
+    private final boolean isPartitionedByProducer;
+private int partitionWithoutKey;
 
     /**
      * @param name the name of the topic
@@ -55,6 +56,7 @@ final class TopicSink implements Operator {
         this.partitioner = partitioner;
         this.keyEndBytes = keyEndBytes;
         this.topic = topic;
+this.isPartitionedByProducer = keyEndBytes == 0 && topic.hasPartitioner();
         this.maxContentBytes = topic.maxRecordBytes() / 2;
         this.keySerde = serializer.keyCodec();
         this.valueSerde = serializer.valueCodec();
@@ -126,6 +128,10 @@ final class TopicSink implements Operator {
             return;
         }
         int[] chosen = partitioner == null ? null : partitioner.partitions(name, in, row, topic.partitionCount());
+        if (chosen == null && isPartitionedByProducer) {
+            append(Outputs.TopicOutput.ANY_PARTITION, in, row, keyBytes, keyAt, keyLength, valueBytes, valueAt, valueLength);
+            return;
+        }
         if (chosen == null) {
             int partition = keyLength < 0
                     ? partitionWithoutKey

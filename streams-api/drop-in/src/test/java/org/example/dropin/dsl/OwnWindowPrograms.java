@@ -68,11 +68,8 @@ final class OwnWindowPrograms {
         programs.put("count by own windows", () -> withStore(0));
         programs.put(
                 "count by own windows with a cache",
-                () -> withStore(1 << 20).stream()
-                        // Changes that leave a cache have no headers here.
-                        .map(line -> line.replaceFirst(" RecordHeaders.*", ""))
-                        .toList());
-        programs.put(
+                () -> withStore(1 << 20));
+programs.put(
                 "reduce by own windows until they close",
                 () -> Runs.random(
                         builder -> write(grouped(builder, "a")

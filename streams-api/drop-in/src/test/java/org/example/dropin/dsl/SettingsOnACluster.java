@@ -1,5 +1,7 @@
 package org.example.dropin.dsl;
 
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.clients.producer.Partitioner;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.TimeWindows;
@@ -21,6 +23,20 @@ import org.apache.kafka.common.config.ConfigResource;
 public final class SettingsOnACluster {
     private SettingsOnACluster() {}
 
+    /** Writes all records to the first partition. */
+    public static final class FirstPartition implements Partitioner {
+        @Override
+        public int partition(String topic, Object key, byte[] keyBytes, Object value, byte[] valueBytes, Cluster cluster) {
+            return 0;
+        }
+
+        @Override
+        public void configure(Map<String, ?> configs) {}
+
+        @Override
+        public void close() {}
+    }
+
     public static void main(String[] arguments) throws Exception {
         StreamsBuilder builder = new StreamsBuilder();
         KStream<String, String> orders = builder.stream("orders");
@@ -35,7 +51,7 @@ public final class SettingsOnACluster {
         builder.stream("signals").to("started");
         Properties settings = Runs.settings(
                 "bootstrap.servers", arguments[0],
-                "max.task.idle.ms", 600_000,
+                "auto.offset.reset", "latest", "consumer.auto.offset.reset", "earliest", "producer.partitioner.class", FirstPartition.class, "max.task.idle.ms", 600_000,
                 "errors.dead.letter.queue.topic.name", "dead",
                 "windowstore.changelog.additional.retention.ms", 7_000,
                 "topic.retention.ms", 5);
