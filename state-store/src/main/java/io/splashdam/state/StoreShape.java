@@ -27,7 +27,7 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
     public static final StoreShape KEY_VALUE = new StoreShape(Kind.KEY_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false);
 
     /** How much longer than a versioned store its changelog keeps all versions, as in Kafka Streams. */
-private static final long ADDITIONAL_COMPACTION_LAG_MS = 24 * 60 * 60 * 1000L;
+    private static final long ADDITIONAL_COMPACTION_LAG_MS = 24 * 60 * 60 * 1000L;
 
     private static final long MIN_SEGMENT_MS = 60_000L;
     private static final int SEGMENT_BYTES = Long.BYTES;

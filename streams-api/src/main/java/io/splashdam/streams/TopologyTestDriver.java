@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.app.Artifact;
 import io.splashdam.engine.app.FoundSources;
@@ -28,6 +27,7 @@ import io.splashdam.engine.topology.StoreSerdes;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.engine.topology.WatermarkedSubTopologies;
 import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.KeyValueStore;
@@ -218,10 +218,13 @@ public class TopologyTestDriver implements Closeable {
         this.serdes = config.serdes();
         this.nowMs = initialMs;
         TaskBuilder.check(topology, serdes, !isOneTask);
-log.onCommitted(this::onWritten);
+        log.onCommitted(this::onWritten);
         // In the driver of Kafka Streams, global stores skip unreadable records regardless of the settings.
-        ExceptionHandlers ofGlobals = topology.globals().isEmpty() ? config.handlers() : config.handlers().withDeserialization(new LogAndContinueExceptionHandler());
-        this.globals = new GlobalStores(config.applicationId(), formatted, serdes, ofGlobals, config.metrics(), log, stores);
+        ExceptionHandlers ofGlobals = topology.globals().isEmpty()
+                ? config.handlers()
+                : config.handlers().withDeserialization(new LogAndContinueExceptionHandler());
+        this.globals =
+                new GlobalStores(config.applicationId(), formatted, serdes, ofGlobals, config.metrics(), log, stores);
         globals.open(nowMs);
         if (FoundSources.patterns(topology).isEmpty()) {
             begin();

@@ -164,7 +164,13 @@ public final class AppThreads {
 
     private GlobalStreamThread globalThread(AppStores openStores) {
         GlobalStores stores = new GlobalStores(
-                config.applicationId(), topology, config.serdes(), config.handlers(), context.metrics(), logClient, openStores);
+                config.applicationId(),
+                topology,
+                config.serdes(),
+                config.handlers(),
+                context.metrics(),
+                logClient,
+                openStores);
         stores.checkTopics();
         globals = stores;
         return new GlobalStreamThread(

@@ -1,6 +1,5 @@
 package io.splashdam.engine.app;
 
-import java.util.stream.Stream;
 import io.splashdam.config.NearestKey;
 import io.splashdam.config.NumericSetting;
 import io.splashdam.engine.runtime.Exchange;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -242,7 +242,10 @@ public final class StreamsSettings {
 
     /** Returns the most specific of the names under which a setting of the main consumers is given. */
     private String keyOfMainConsumer(String key) {
-        return Stream.of(StreamsConfig.mainConsumerPrefix(key), StreamsConfig.consumerPrefix(key)).filter(settings::containsKey).findFirst().orElse(key);
+        return Stream.of(StreamsConfig.mainConsumerPrefix(key), StreamsConfig.consumerPrefix(key))
+                .filter(settings::containsKey)
+                .findFirst()
+                .orElse(key);
     }
 
     private OffsetReset choice(String key, OffsetReset byDefault) {

@@ -42,11 +42,6 @@ final class DslSessions<K, V> extends DslWindowed<K, V, WindowCut.Sessions> impl
     }
 
     @Override
-    public SessionWindowedKStream<K, V> withLateRecords(String topic) {
-        return withLateRecords(records -> records.to(topic));
-    }
-
-    @Override
     public <A> KTable<Windowed<K>, A> aggregate(
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,

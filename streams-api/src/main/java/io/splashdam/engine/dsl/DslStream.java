@@ -154,11 +154,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     }
 
     @Override
-    public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper) {
-        return mapAsync(mapper, Async.perKey(), UNNAMED);
-    }
-
-    @Override
     public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how) {
         return mapAsync(mapper, how, UNNAMED);
     }

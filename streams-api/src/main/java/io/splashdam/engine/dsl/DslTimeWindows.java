@@ -41,11 +41,6 @@ final class DslTimeWindows<K, V> extends DslWindowed<K, V, WindowCut.ByStart> im
     }
 
     @Override
-    public TimeWindowedKStream<K, V> withLateRecords(String topic) {
-        return withLateRecords(records -> records.to(topic));
-    }
-
-    @Override
     public <A> KTable<Windowed<K>, A> aggregate(
             Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator) {
         return aggregate(initializer, aggregator, Materialized.with(null, null));

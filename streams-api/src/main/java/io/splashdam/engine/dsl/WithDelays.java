@@ -21,19 +21,9 @@ abstract class WithDelays<K, V> extends WithGlobalJoins<K, V> {
     }
 
     @Override
-    public KStream<K, V> delay(Duration delay) {
-        return delay(delay, Held.with(null, null));
-    }
-
-    @Override
     public KStream<K, V> delay(Duration delay, Held<K, V> held) {
         long delayMs = delay.toMillis();
         return delay(held, (in, row) -> in.timestampMs(row) + delayMs);
-    }
-
-    @Override
-    public KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time) {
-        return delayUntil(time, Held.with(null, null));
     }
 
     @Override
@@ -52,11 +42,6 @@ abstract class WithDelays<K, V> extends WithGlobalJoins<K, V> {
         String name = graph.name(how.named(), DELAY);
         graph.addHolding(name, node, how, store -> Delay.of(store, how.keySerde(), how.valueSerde(), due));
         return new DslStream<>(graph, name, how.keySerde(), how.valueSerde(), hasNewKeys);
-    }
-
-    @Override
-    public RetriedKStream<K, V> retry(Retry how) {
-        return retry(how, Held.with(null, null));
     }
 
     @Override

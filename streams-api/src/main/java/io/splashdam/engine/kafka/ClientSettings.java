@@ -203,7 +203,8 @@ record ClientSettings(
     /** Returns true if the producer chooses partitions by another rule than the hash of the key. */
     boolean hasPartitioner() {
         Map<String, Object> all = base("producer.");
-        return all.containsKey(ProducerConfig.PARTITIONER_CLASS_CONFIG) || Boolean.parseBoolean(String.valueOf(all.get(ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG)));
+        return all.containsKey(ProducerConfig.PARTITIONER_CLASS_CONFIG)
+                || Boolean.parseBoolean(String.valueOf(all.get(ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG)));
     }
 
     /** Returns the producer's {@code max.request.size}. */

@@ -55,11 +55,7 @@ final class KafkaAtLeastOnce implements OutputTransaction {
                     + ", which does not exist. Create the topic before you start the application");
         }
         return sent.topic(
-                topic,
-                partitions,
-                settings,
-                this::producer,
-                e -> KafkaFailure.ofWrite(settings, applicationId, e));
+                topic, partitions, settings, this::producer, e -> KafkaFailure.ofWrite(settings, applicationId, e));
     }
 
     /** Returns true, because the producer sends its records at the latest when it is closed. */

@@ -44,11 +44,11 @@ final class SentRecords {
      */
     TopicOutput topic(
             String name,
-            int partitions, ClientSettings settings,
+            int partitions,
+            ClientSettings settings,
             ProducerProvider producerProvider,
             Function<KafkaException, RuntimeException> meaning) {
-        return topics.computeIfAbsent(
-                name, any -> new Topic(name, partitions, settings, producerProvider, meaning));
+        return topics.computeIfAbsent(name, any -> new Topic(name, partitions, settings, producerProvider, meaning));
     }
 
     boolean isKnown(String name) {
@@ -104,17 +104,18 @@ final class SentRecords {
         private final String name;
         private final ProducerProvider producerProvider;
         private final int maxRecordBytes;
-private final boolean hasPartitioner;
+        private final boolean hasPartitioner;
         private final Function<KafkaException, RuntimeException> meaning;
         private final PartitionEnd[] ends;
 
         Topic(
                 String name,
-                int partitions, ClientSettings settings,
+                int partitions,
+                ClientSettings settings,
                 ProducerProvider producerProvider,
                 Function<KafkaException, RuntimeException> meaning) {
             this.maxRecordBytes = settings.maxRecordBytes();
-this.hasPartitioner = settings.hasPartitioner();
+            this.hasPartitioner = settings.hasPartitioner();
             this.meaning = meaning;
             this.name = name;
             this.producerProvider = producerProvider;
@@ -144,8 +145,10 @@ this.hasPartitioner = settings.hasPartitioner();
                 int valueLength,
                 List<Header> headers) {
             boolean isAny = partition == ANY_PARTITION && hasPartitioner;
-ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-                    name, isAny ? null : partition, timestampMs,
+            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                    name,
+                    isAny ? null : partition,
+                    timestampMs,
                     copy(key, keyAt, keyLength),
                     copy(value, valueAt, valueLength),
                     headers.isEmpty() ? null : headers);
@@ -165,7 +168,8 @@ ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
         /** The producer may know partitions that were added after the start. Their ends are not tracked. */
         private void onPartitioned(@Nullable RecordMetadata metadata, @Nullable Exception exception) {
             int partition = metadata == null ? ANY_PARTITION : metadata.partition();
-            (partition >= 0 && partition < ends.length ? ends[partition] : new PartitionEnd()).onCompletion(metadata, exception);
+            (partition >= 0 && partition < ends.length ? ends[partition] : new PartitionEnd())
+                    .onCompletion(metadata, exception);
         }
 
         private static byte @Nullable [] copy(byte[] bytes, int at, int length) {

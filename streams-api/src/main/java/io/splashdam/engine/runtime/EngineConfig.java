@@ -1,13 +1,13 @@
 package io.splashdam.engine.runtime;
 
-import java.time.Duration;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.config.NumericSetting;
 import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.ExceptionHandlers;
+import java.time.Duration;
 import java.util.Objects;
 
 /**
@@ -102,7 +102,9 @@ public record EngineConfig(
 
     /** Returns {@code windowstore.changelog.additional.retention.ms}. */
     long additionalWindowRetentionMs() {
-        return number(StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG, Duration.ofDays(1).toMillis());
+        return number(
+                StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG,
+                Duration.ofDays(1).toMillis());
     }
 
     private long number(String key, long byDefault) {

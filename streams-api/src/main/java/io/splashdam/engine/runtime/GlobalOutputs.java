@@ -1,10 +1,10 @@
 package io.splashdam.engine.runtime;
 
+import io.splashdam.engine.task.Outputs;
+import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
-import java.util.List;
 import org.slf4j.LoggerFactory;
-import io.splashdam.engine.task.Outputs;
 
 /**
  * Discards the dead letters of global stores. As in Kafka Streams they are not written, because every instance would
@@ -25,5 +25,14 @@ final class GlobalOutputs implements Outputs, Outputs.TopicOutput {
     }
 
     @Override
-    public void append(int partition, long timestampMs, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength, List<Header> headers) {}
+    public void append(
+            int partition,
+            long timestampMs,
+            byte[] key,
+            int keyAt,
+            int keyLength,
+            byte[] value,
+            int valueAt,
+            int valueLength,
+            List<Header> headers) {}
 }

@@ -49,7 +49,7 @@ public final class GlobalStores implements AutoCloseable {
     private final String applicationId;
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
-private final ExceptionHandlers handlers;
+    private final ExceptionHandlers handlers;
     private final StreamsMetrics metrics;
     private final LogClient logClient;
     private final StoreOpener opener;
@@ -87,14 +87,15 @@ private final ExceptionHandlers handlers;
     public GlobalStores(
             String applicationId,
             ProcessorTopology topology,
-            DefaultSerdes serdes, ExceptionHandlers handlers,
+            DefaultSerdes serdes,
+            ExceptionHandlers handlers,
             StreamsMetrics metrics,
             LogClient logClient,
             StoreOpener opener) {
         this.applicationId = applicationId;
         this.topology = topology;
         this.serdes = serdes;
-this.handlers = topology.globals().isEmpty() ? handlers : handlers.forGlobalStores();
+        this.handlers = topology.globals().isEmpty() ? handlers : handlers.forGlobalStores();
         this.metrics = metrics;
         this.logClient = logClient;
         this.opener = opener;
@@ -161,7 +162,7 @@ this.handlers = topology.globals().isEmpty() ? handlers : handlers.forGlobalStor
             TaskBuilder.Environment environment = new TaskBuilder.Environment(
                     applicationId,
                     new GlobalOutputs(),
-serdes,
+                    serdes,
                     handlers,
                     metrics,
                     false,

@@ -1,6 +1,5 @@
 package io.splashdam.engine.runtime;
 
-import java.util.stream.Stream;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
@@ -9,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Orders the records of a task that reads several partitions: the next record always comes from the partition whose
@@ -45,7 +45,9 @@ final class InputOrder {
     private long nowMs;
 
     InputOrder(List<TopicPartition> partitions, long maxIdleMs, long nowMs) {
-        this.inputs = partitions.stream().map(partition -> new Input(partition, nowMs)).toArray(Input[]::new);
+        this.inputs = partitions.stream()
+                .map(partition -> new Input(partition, nowMs))
+                .toArray(Input[]::new);
         this.maxIdleMs = maxIdleMs;
         this.nowMs = nowMs;
     }
@@ -116,9 +118,9 @@ final class InputOrder {
         if (isEmpty() && isAlone(read.partition(), isReadToEnd)) {
             // The batch is processed at once, so it need not be copied.
             task.accept(read);
-if (read.records().count() > 0) {
-input(read.partition()).lastRecordMs = nowMs;
-}
+            if (read.records().count() > 0) {
+                input(read.partition()).lastRecordMs = nowMs;
+            }
             return;
         }
         add(read);
@@ -128,7 +130,7 @@ input(read.partition()).lastRecordMs = nowMs;
     private boolean isAlone(TopicPartition partition, Predicate<TopicPartition> isReadToEnd) {
         for (Input input : inputs) {
             if (!input.partition.equals(partition) && (isIdling(input) || !isReadToEnd.test(input.partition))) {
-return false;
+                return false;
             }
         }
         return true;
@@ -189,7 +191,8 @@ return false;
             for (Input input : inputs) {
                 releaseEmptyBatches(input, task);
                 if (input.pieces.isEmpty()) {
-                    isAwaited |= isIdling(input) || (waitingBytes <= MAX_WAITING_BYTES && !isReadToEnd.test(input.partition));
+                    isAwaited |= isIdling(input)
+                            || (waitingBytes <= MAX_WAITING_BYTES && !isReadToEnd.test(input.partition));
                 } else if (oldest == null) {
                     oldest = input;
                 } else if (input.headMs() < oldest.headMs()) {
@@ -226,7 +229,7 @@ return false;
             to++;
         }
         piece.next = to;
-input.lastRecordMs = nowMs;
+        input.lastRecordMs = nowMs;
         boolean isUsedUp = to == rows.count();
         if (from == 0 && isUsedUp) {
             task.accept(piece.batch);

@@ -1,6 +1,5 @@
 package io.splashdam.engine.runtime;
 
-import java.util.stream.Stream;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.task.CommitMetadata;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +61,8 @@ final class TaskRunner {
     private boolean hasUncommitted;
     private long nowMs;
 
-/** Tasks wait for empty partitions only if they have a source, whose thread processes their records later. */
-private long maxIdleMs;
+    /** Tasks wait for empty partitions only if they have a source, whose thread processes their records later. */
+    private long maxIdleMs;
 
     /**
      * The task that reads a partition.
@@ -158,7 +158,7 @@ private long maxIdleMs;
             }
         }
         if ((!part.stores().isEmpty() || maxIdleMs > 0) && read.size() > 1) {
-orders.put(task.id(), new InputOrder(read, maxIdleMs, nowMs));
+            orders.put(task.id(), new InputOrder(read, maxIdleMs, nowMs));
         }
     }
 
@@ -242,7 +242,7 @@ orders.put(task.id(), new InputOrder(read, maxIdleMs, nowMs));
     void setSource(RecordSource source) {
         isReadToEnd = source::isReadToEnd;
         isAtEnd = source::isAtEnd;
-maxIdleMs = config.maxTaskIdleMs();
+        maxIdleMs = config.maxTaskIdleMs();
     }
 
     /**
@@ -346,9 +346,9 @@ maxIdleMs = config.maxTaskIdleMs();
      */
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
-if (maxIdleMs > 0) {
-orders.values().forEach(order -> order.wallClock(nowMs));
-}
+        if (maxIdleMs > 0) {
+            orders.values().forEach(order -> order.wallClock(nowMs));
+        }
         boolean hasPunctuated = false;
         try {
             for (Task task : upstreamFirst) {
@@ -421,7 +421,10 @@ orders.values().forEach(order -> order.wallClock(nowMs));
         Set<TopicPartition> waitingForCalls = inputsWaitingForCalls();
         return maxIdleMs <= 0
                 ? waitingForCalls
-                : Stream.concat(waitingForCalls.stream(), orders.values().stream().flatMap(InputOrder::fullPartitions)).collect(Collectors.toUnmodifiableSet());
+                : Stream.concat(
+                                waitingForCalls.stream(),
+                                orders.values().stream().flatMap(InputOrder::fullPartitions))
+                        .collect(Collectors.toUnmodifiableSet());
     }
 
     private Set<TopicPartition> inputsWaitingForCalls() {

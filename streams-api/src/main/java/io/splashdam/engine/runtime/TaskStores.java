@@ -58,7 +58,8 @@ final class TaskStores {
             topicConfig.put("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
             topicConfig.putAll(opener.changelogSettings());
             // A general setting must not shorten the time for which this store needs its records.
-            topicConfig.replaceAll((key, value) -> key.equals("cleanup.policy") ? value : required.getOrDefault(key, value));
+            topicConfig.replaceAll(
+                    (key, value) -> key.equals("cleanup.policy") ? value : required.getOrDefault(key, value));
             topicConfig.putAll(store.changelogConfig());
             logClient.createTopicIfAbsent(topic, tasks, topicConfig);
             int present = logClient.partitionCount(topic);

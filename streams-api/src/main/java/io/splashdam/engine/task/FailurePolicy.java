@@ -1,6 +1,5 @@
 package io.splashdam.engine.task;
 
-import java.util.Objects;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
@@ -21,6 +20,7 @@ import io.splashdam.streams.processor.api.Record;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -134,7 +134,7 @@ final class FailurePolicy implements OperatorFailureHandler {
             throw handlerFailed(operator, origin, cause, e);
         }
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
-throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
+            throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
         }
         skip(response.deadLetterQueueRecords());
     }

@@ -34,7 +34,7 @@ final class TopicSink implements Operator {
     private final @Nullable RowPartitioner partitioner;
     private final int keyEndBytes;
     private final boolean isPartitionedByProducer;
-private int partitionWithoutKey;
+    private int partitionWithoutKey;
 
     /**
      * @param name the name of the topic
@@ -56,7 +56,7 @@ private int partitionWithoutKey;
         this.partitioner = partitioner;
         this.keyEndBytes = keyEndBytes;
         this.topic = topic;
-this.isPartitionedByProducer = keyEndBytes == 0 && topic.hasPartitioner();
+        this.isPartitionedByProducer = keyEndBytes == 0 && topic.hasPartitioner();
         this.maxContentBytes = topic.maxRecordBytes() / 2;
         this.keySerde = serializer.keyCodec();
         this.valueSerde = serializer.valueCodec();
@@ -129,7 +129,16 @@ this.isPartitionedByProducer = keyEndBytes == 0 && topic.hasPartitioner();
         }
         int[] chosen = partitioner == null ? null : partitioner.partitions(name, in, row, topic.partitionCount());
         if (chosen == null && isPartitionedByProducer) {
-            append(Outputs.TopicOutput.ANY_PARTITION, in, row, keyBytes, keyAt, keyLength, valueBytes, valueAt, valueLength);
+            append(
+                    Outputs.TopicOutput.ANY_PARTITION,
+                    in,
+                    row,
+                    keyBytes,
+                    keyAt,
+                    keyLength,
+                    valueBytes,
+                    valueAt,
+                    valueLength);
             return;
         }
         if (chosen == null) {

@@ -40,7 +40,11 @@ public record ExceptionHandlers(
 
     /** Returns handlers that stop the application at the first record that cannot be handled. */
     public static ExceptionHandlers failing() {
-        return new ExceptionHandlers(new LogAndFailExceptionHandler(), new LogAndFailProcessingExceptionHandler(), new DefaultProductionExceptionHandler(), null);
+        return new ExceptionHandlers(
+                new LogAndFailExceptionHandler(),
+                new LogAndFailProcessingExceptionHandler(),
+                new DefaultProductionExceptionHandler(),
+                null);
     }
 
     /** Returns a copy with another deserialization exception handler. */
@@ -69,7 +73,9 @@ public record ExceptionHandlers(
      */
     public ExceptionHandlers forGlobalStores() {
         Object isEnabled = settings.get(StreamsConfig.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED_CONFIG);
-        return failsProcessing() || Boolean.parseBoolean(String.valueOf(isEnabled)) ? this : withProcessing(new LogAndFailProcessingExceptionHandler());
+        return failsProcessing() || Boolean.parseBoolean(String.valueOf(isEnabled))
+                ? this
+                : withProcessing(new LogAndFailProcessingExceptionHandler());
     }
 
     /** Returns true if every unreadable record stops the application, so that records can be deserialized lazily. */

@@ -1,8 +1,8 @@
 package io.splashdam.streams.errors;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops the application if a record that an operator needs cannot be deserialized. This is the default. Thread-safe.

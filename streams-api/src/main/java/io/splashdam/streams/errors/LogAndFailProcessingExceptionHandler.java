@@ -1,7 +1,7 @@
 package io.splashdam.streams.errors;
 
-import java.util.Map;
 import io.splashdam.streams.processor.api.Record;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Stops the application if an operator throws an exception. This is the default. Thread-safe. */

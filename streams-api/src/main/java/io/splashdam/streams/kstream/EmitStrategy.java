@@ -1,9 +1,13 @@
 package io.splashdam.streams.kstream;
 
 import io.splashdam.engine.time.Emit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Determines when a windowed aggregation forwards the result of a window (KIP-825). Immutable. */
 public interface EmitStrategy {
+    /** The logger of this type, which is public in Kafka Streams. */
+    Logger log = LoggerFactory.getLogger(EmitStrategy.class);
 
     /** The strategies that exist. */
     enum StrategyType {

@@ -120,14 +120,18 @@ public interface KStream<K, V> {
      * s.mapAsync((key, value, call) -> client.ask(value))
      * }</pre>
      */
-    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper);
+    default <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper) {
+        return mapAsync(mapper, Async.perKey());
+    }
 
     /**
      * Replaces each value by the result of an asynchronous call. Kafka Streams does not have this method.
      *
      * @param how the order, the limits and the retries of the calls
      */
-    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how);
+    default <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how) {
+        throw AdditionalOperators.notImplemented(this, "mapAsync");
+    }
 
     /**
      * Replaces each value by the result of an asynchronous call. Kafka Streams does not have this method.
@@ -135,7 +139,9 @@ public interface KStream<K, V> {
      * @param how the order, the limits and the retries of the calls
      * @param named the name of the operator
      */
-    <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named);
+    default <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named) {
+        throw AdditionalOperators.notImplemented(this, "mapAsync");
+    }
 
     /**
      * Replaces each record by any number of records.
@@ -402,7 +408,9 @@ public interface KStream<K, V> {
      *
      * @param produced the serdes, the partitioner and the name of the sink
      */
-    void to(ConnectorRef sink, Produced<K, V> produced);
+    default void to(ConnectorRef sink, Produced<K, V> produced) {
+        throw AdditionalOperators.notImplemented(this, "to(ConnectorRef)");
+    }
 
     /**
      * Writes the records to a topic, which must exist.
@@ -772,7 +780,9 @@ public interface KStream<K, V> {
      * signups.delay(Duration.ofDays(1)).to("reminders")
      * }</pre>
      */
-    KStream<K, V> delay(Duration delay);
+    default KStream<K, V> delay(Duration delay) {
+        return delay(delay, Held.with(null, null));
+    }
 
     /**
      * Forwards each record when the wall clock has passed its timestamp by {@code delay}. Kafka Streams does not have
@@ -780,7 +790,9 @@ public interface KStream<K, V> {
      *
      * @param held the name and the serdes of the store in which records wait
      */
-    KStream<K, V> delay(Duration delay, Held<K, V> held);
+    default KStream<K, V> delay(Duration delay, Held<K, V> held) {
+        throw AdditionalOperators.notImplemented(this, "delay");
+    }
 
     /**
      * Forwards each record at the wall-clock time that the function returns, or at once for null. The record waits in
@@ -790,7 +802,9 @@ public interface KStream<K, V> {
      * visits.delayUntil((id, visit) -> visit.begins())
      * }</pre>
      */
-    KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time);
+    default KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time) {
+        return delayUntil(time, Held.with(null, null));
+    }
 
     /**
      * Forwards each record at the wall-clock time that the function returns, or at once for null. Kafka Streams does
@@ -798,7 +812,9 @@ public interface KStream<K, V> {
      *
      * @param held the name and the serdes of the store in which records wait
      */
-    KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time, Held<K, V> held);
+    default KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time, Held<K, V> held) {
+        throw AdditionalOperators.notImplemented(this, "delayUntil");
+    }
 
     /**
      * Retries the next operator later for records at which it throws an exception. Other records are processed in the
@@ -808,7 +824,9 @@ public interface KStream<K, V> {
      * orders.retry(Retry.after(Duration.ofSeconds(1))).mapValues(order -> bank.charge(order))
      * }</pre>
      */
-    RetriedKStream<K, V> retry(Retry how);
+    default RetriedKStream<K, V> retry(Retry how) {
+        return retry(how, Held.with(null, null));
+    }
 
     /**
      * Retries the next operator later for records at which it throws an exception. Kafka Streams does not have this
@@ -816,5 +834,7 @@ public interface KStream<K, V> {
      *
      * @param held the name and the serdes of the store in which records wait
      */
-    RetriedKStream<K, V> retry(Retry how, Held<K, V> held);
+    default RetriedKStream<K, V> retry(Retry how, Held<K, V> held) {
+        throw AdditionalOperators.notImplemented(this, "retry");
+    }
 }

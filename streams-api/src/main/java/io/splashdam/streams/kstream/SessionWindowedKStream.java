@@ -26,12 +26,16 @@ public interface SessionWindowedKStream<K, V> {
      * windowed.withLateRecords(late -> late.to("late"))
      * }</pre>
      */
-    SessionWindowedKStream<K, V> withLateRecords(Consumer<KStream<K, V>> records);
+    default SessionWindowedKStream<K, V> withLateRecords(Consumer<KStream<K, V>> records) {
+        throw AdditionalOperators.notImplemented(this, "withLateRecords");
+    }
 
     /**
      * Writes the records for closed windows to a topic, which must exist. Kafka Streams does not have this method.
      */
-    SessionWindowedKStream<K, V> withLateRecords(String topic);
+    default SessionWindowedKStream<K, V> withLateRecords(String topic) {
+        return withLateRecords(records -> records.to(topic));
+    }
 
     /**
      * Counts the records of each session.

@@ -26,12 +26,16 @@ public interface TimeWindowedKStream<K, V> {
      * windowed.withLateRecords(late -> late.to("late"))
      * }</pre>
      */
-    TimeWindowedKStream<K, V> withLateRecords(Consumer<KStream<K, V>> records);
+    default TimeWindowedKStream<K, V> withLateRecords(Consumer<KStream<K, V>> records) {
+        throw AdditionalOperators.notImplemented(this, "withLateRecords");
+    }
 
     /**
      * Writes the records for closed windows to a topic, which must exist. Kafka Streams does not have this method.
      */
-    TimeWindowedKStream<K, V> withLateRecords(String topic);
+    default TimeWindowedKStream<K, V> withLateRecords(String topic) {
+        return withLateRecords(records -> records.to(topic));
+    }
 
     /**
      * Counts the records of each key and window.

@@ -2,8 +2,6 @@ package io.splashdam.engine.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.RecordBatch;
 import java.util.ArrayList;
@@ -12,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -17,7 +17,7 @@ public final class DslPrograms {
         SuppressPrograms.observe(programs);
         ConfigPrograms.observe(programs);
         WrapperPrograms.observe(programs);
-GlobalHandlerPrograms.observe(programs);
+        GlobalHandlerPrograms.observe(programs);
         Map<String, List<String>> seen = new LinkedHashMap<>();
         programs.forEach((name, program) -> {
             try {

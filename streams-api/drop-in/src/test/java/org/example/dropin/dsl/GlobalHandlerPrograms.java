@@ -1,20 +1,20 @@
 package org.example.dropin.dsl;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.Supplier;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyTestDriver;
-import org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler;
-import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.errors.LogAndContinueExceptionHandler;
-import java.util.function.Supplier;
+import org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler;
 import org.apache.kafka.streams.kstream.Consumed;
-import org.apache.kafka.streams.state.Stores;
-import java.util.Map;
-import java.util.Properties;
-import java.util.List;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.Stores;
 
 /** Fills a global store with records that cannot be read or processed. */
 @SuppressWarnings("deprecation")
@@ -24,10 +24,14 @@ final class GlobalHandlerPrograms {
     static void observe(Map<String, Supplier<List<String>>> programs) {
         programs.put("global store with the default handlers", () -> fill(Runs.settings()));
         for (boolean isEnabled : List.of(false, true)) {
-            programs.put("global store with continuing handlers, enabled: " + isEnabled, () -> fill(Runs.settings(
-                    StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG, LogAndContinueExceptionHandler.class,
-                    StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG, LogAndContinueProcessingExceptionHandler.class,
-                    StreamsConfig.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED_CONFIG, isEnabled)));
+            programs.put(
+                    "global store with continuing handlers, enabled: " + isEnabled,
+                    () -> fill(Runs.settings(
+                            StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG,
+                                    LogAndContinueExceptionHandler.class,
+                            StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG,
+                                    LogAndContinueProcessingExceptionHandler.class,
+                            StreamsConfig.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED_CONFIG, isEnabled)));
         }
     }
 

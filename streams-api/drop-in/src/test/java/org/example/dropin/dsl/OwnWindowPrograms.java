@@ -66,10 +66,8 @@ final class OwnWindowPrograms {
 
     static void observe(Map<String, Supplier<List<String>>> programs) {
         programs.put("count by own windows", () -> withStore(0));
+        programs.put("count by own windows with a cache", () -> withStore(1 << 20));
         programs.put(
-                "count by own windows with a cache",
-                () -> withStore(1 << 20));
-programs.put(
                 "reduce by own windows until they close",
                 () -> Runs.random(
                         builder -> write(grouped(builder, "a")

@@ -1,20 +1,20 @@
 package org.example.dropin.dsl;
 
-import org.apache.kafka.common.Cluster;
-import org.apache.kafka.clients.producer.Partitioner;
-import org.apache.kafka.streams.StreamsBuilder;
-import org.apache.kafka.streams.kstream.Materialized;
-import org.apache.kafka.streams.kstream.TimeWindows;
-import org.apache.kafka.streams.KafkaStreams;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.List;
-import java.time.Duration;
-import org.apache.kafka.streams.kstream.KStream;
 import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.producer.Partitioner;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.TimeWindows;
 
 /**
  * Joins a stream with a table whose records arrive later, and stops at a record for which the joiner fails. Then it
@@ -26,7 +26,8 @@ public final class SettingsOnACluster {
     /** Writes all records to the first partition. */
     public static final class FirstPartition implements Partitioner {
         @Override
-        public int partition(String topic, Object key, byte[] keyBytes, Object value, byte[] valueBytes, Cluster cluster) {
+        public int partition(
+                String topic, Object key, byte[] keyBytes, Object value, byte[] valueBytes, Cluster cluster) {
             return 0;
         }
 
@@ -47,16 +48,30 @@ public final class SettingsOnACluster {
                     return order + " for " + price;
                 })
                 .to("out");
-        orders.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1))).count(Materialized.as("windows"));
+        orders.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                .count(Materialized.as("windows"));
         builder.stream("signals").to("started");
         Properties settings = Runs.settings(
-                "bootstrap.servers", arguments[0],
-                "auto.offset.reset", "latest", "consumer.auto.offset.reset", "earliest", "producer.partitioner.class", FirstPartition.class, "max.task.idle.ms", 600_000,
-                "errors.dead.letter.queue.topic.name", "dead",
-                "windowstore.changelog.additional.retention.ms", 7_000,
-                "topic.retention.ms", 5);
+                "bootstrap.servers",
+                arguments[0],
+                "auto.offset.reset",
+                "latest",
+                "consumer.auto.offset.reset",
+                "earliest",
+                "producer.partitioner.class",
+                FirstPartition.class,
+                "max.task.idle.ms",
+                600_000,
+                "errors.dead.letter.queue.topic.name",
+                "dead",
+                "windowstore.changelog.additional.retention.ms",
+                7_000,
+                "topic.retention.ms",
+                5);
         CountDownLatch failed = new CountDownLatch(1);
-        try (KafkaStreams streams = new KafkaStreams(builder.build(), settings); Admin admin = Admin.create(Map.of("bootstrap.servers", arguments[0]))) {
+        try (KafkaStreams streams = new KafkaStreams(builder.build(), settings);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", arguments[0]))) {
             streams.setStateListener((state, before) -> {
                 if (state == KafkaStreams.State.ERROR) {
                     failed.countDown();
@@ -66,7 +81,8 @@ public final class SettingsOnACluster {
             failed.await();
             ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "app-windows-changelog");
             Config config = admin.describeConfigs(List.of(topic)).all().get().get(topic);
-            System.out.println("changelog: " + config.get("retention.ms").value() + " " + config.get("cleanup.policy").value());
+            System.out.println("changelog: " + config.get("retention.ms").value() + " "
+                    + config.get("cleanup.policy").value());
         }
     }
 }
