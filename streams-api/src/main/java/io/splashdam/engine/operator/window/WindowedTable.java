@@ -199,6 +199,7 @@ final class WindowedTable {
     /** Like {@link #changed}, for a window of the application's own, which cannot be read from the key's bytes. */
     void changed(Windowed<?> windowed, int slot, long timestampMs, RecordBatch in, int row) {
         if (isCaching) {
+            changed(slot, timestampMs, in, row);
             return;
         }
         out.keys().addObject(windowed);
