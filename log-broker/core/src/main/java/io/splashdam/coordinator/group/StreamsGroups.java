@@ -134,7 +134,7 @@ final class StreamsGroups {
         StreamsHeartbeat heartbeat =
                 new StreamsHeartbeat(draft, request, state, settings, image, decisionBuilder.now());
         GroupError groupError = heartbeat.evaluate();
-        groupError = groupError == null ? checkLimits(draft, heartbeat.hasNewMetadata()) : groupError;
+        groupError = groupError == null ? checkLimits(draft, heartbeat.isLimited()) : groupError;
         if (groupError != null) {
             return StreamsHeartbeatResponse.failed(groupError);
         }
@@ -149,12 +149,12 @@ final class StreamsGroups {
         return response;
     }
 
-    private @Nullable GroupError checkLimits(StreamsDraft draft, boolean hasNewMetadata) {
+    private @Nullable GroupError checkLimits(StreamsDraft draft, boolean isLimited) {
         if (draft.sizeBytes() > maxDecisionBytes) {
             return GroupError.TOO_LARGE;
         }
         long more = draft.group().sizeBytes() - draft.original().sizeBytes();
-        return hasNewMetadata && !memory.hasCapacityFor(more) ? GroupError.outOfMemory(memory.maxBytes()) : null;
+        return isLimited && !memory.hasCapacityFor(more) ? GroupError.outOfMemory(memory.maxBytes()) : null;
     }
 
     private StreamsHeartbeatResponse leave(

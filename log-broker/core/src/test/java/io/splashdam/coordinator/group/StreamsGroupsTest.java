@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
+import io.splashdam.coordinator.group.streams.EndpointPartitions;
 import io.splashdam.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.coordinator.group.streams.StreamsStatus;
@@ -14,6 +15,8 @@ import io.splashdam.coordinator.group.streams.Topology;
 import io.splashdam.coordinator.group.streams.Topology.CopartitionGroup;
 import io.splashdam.coordinator.group.streams.Topology.InternalTopic;
 import io.splashdam.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.coordinator.group.streams.UserEndpoint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -110,6 +113,31 @@ class StreamsGroupsTest {
         assertThat(send(small, request("a", 0, ONE, null, false)).error()).isEqualTo(ErrorCode.NONE);
     }
 
+    @Test
+    void delayedFirstAssignmentMustFitIntoTheMemoryLimit() {
+        var small = new GroupCoordinatorFixture(GroupCoordinatorFixture.config(0, 9, 10_000), 1, 7);
+        int epoch = send(small, request("a", 0, copies(1, "wide"), null, false)).memberEpoch();
+        withTopics(small);
+
+        assertThat(send(small, request("a", epoch, null, null, false)).error())
+                .isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
+        assertThat(small.memory.usedBytes()).isLessThan(10_000);
+    }
+
+    @Test
+    void repeatedSourceTopicDoesNotMultiplyThePartitionsOfAnEndpoint() {
+        var repeated = new Subtopology(
+                "0", Collections.nCopies(3, "topic"), List.of(), List.of(), List.of(), List.of(), List.of());
+        Topology topology = topology(source("1", "topic"), repeated);
+
+        var response = send(world, request("a", 0, topology, null, false, new UserEndpoint("host", 1)));
+
+        assertThat(response.endpoints())
+                .singleElement()
+                .extracting(EndpointPartitions::active)
+                .isEqualTo(Map.of("topic", List.of(0, 1)));
+    }
+
     private static Topology copies(int count, String topic) {
         return new Topology(
                 0,
@@ -136,6 +164,16 @@ class StreamsGroupsTest {
 
     private static StreamsHeartbeatRequest request(
             String memberId, int epoch, @Nullable Topology topology, @Nullable String instanceId, boolean isShutdown) {
+        return request(memberId, epoch, topology, instanceId, isShutdown, null);
+    }
+
+    private static StreamsHeartbeatRequest request(
+            String memberId,
+            int epoch,
+            @Nullable Topology topology,
+            @Nullable String instanceId,
+            boolean isShutdown,
+            @Nullable UserEndpoint endpoint) {
         SortedSet<TaskId> none = new TreeSet<>();
         return new StreamsHeartbeatRequest(
                 "g",
@@ -150,7 +188,7 @@ class StreamsGroupsTest {
                 none,
                 none,
                 "process",
-                null,
+                endpoint,
                 null,
                 null,
                 null,

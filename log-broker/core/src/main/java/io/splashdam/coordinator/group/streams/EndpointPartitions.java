@@ -4,8 +4,12 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.coordinator.group.streams.Topology.Subtopology;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -41,19 +45,21 @@ public record EndpointPartitions(
 
     private static SortedMap<String, List<Integer>> partitions(
             SortedSet<TaskId> tasks, Map<String, Subtopology> subtopologies, ClusterImage image) {
-        SortedMap<String, List<Integer>> partitions = new TreeMap<>();
+        // A topology may name a topic many times, which must not multiply the size of the result.
+        Map<String, BitSet> byTopic = new HashMap<>();
         TaskId.bySubtopology(tasks).forEach((id, numbers) -> {
             Subtopology subtopology = subtopologies.get(id);
-            for (String name : subtopology == null ? List.<String>of() : subtopology.inputTopics()) {
+            for (String name : subtopology == null ? Set.<String>of() : new HashSet<>(subtopology.inputTopics())) {
                 TopicImage topic = image.topic(name);
-                List<Integer> existing = numbers.stream()
+                numbers.stream()
                         .filter(number -> topic != null && number < topic.partitions())
-                        .toList();
-                if (!existing.isEmpty()) {
-                    partitions.computeIfAbsent(name, key -> new ArrayList<>()).addAll(existing);
-                }
+                        .forEach(number -> byTopic.computeIfAbsent(name, key -> new BitSet())
+                                .set(number));
             }
         });
+        SortedMap<String, List<Integer>> partitions = new TreeMap<>();
+        byTopic.forEach(
+                (name, numbers) -> partitions.put(name, numbers.stream().boxed().toList()));
         return partitions;
     }
 }
