@@ -19,7 +19,12 @@ import io.splashdam.streams.errors.LockException;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.processor.api.Processor;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.state.QueryableStoreTypes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,6 +108,51 @@ class KafkaStreamsLifeCycleTest {
             awaitState(RUNNING, streams);
         }
         assertThat(states).containsExactly(REBALANCING, RUNNING, PENDING_SHUTDOWN, NOT_RUNNING);
+    }
+
+    @Test
+    void replacedThreadStartsATaskWhoseProcessorHasFailedInInit() {
+        splashdam.client().createTopicIfAbsent("lines", 1, Map.of());
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("lines", Materialized.as("lines")).toStream().process(() -> new Processor<>() {
+            @Override
+            public void init(ProcessorContext<Object, Object> context) {
+                if (failures.isEmpty()) {
+                    throw new ArithmeticException();
+                }
+            }
+
+            @Override
+            public void process(Record<Object, Object> record) {}
+        });
+        try (KafkaStreams streams = observed(instance("a", splashdam.listen(0), builder.build()), REPLACE_THREAD)) {
+            streams.start();
+            awaitState(RUNNING, streams);
+        }
+        assertThat(failures).singleElement().isInstanceOf(StreamsException.class);
+    }
+
+    @Test
+    void filteredRecordFromTheFutureDoesNotMakeTheBrokerRejectChangelogs() throws InterruptedException {
+        splashdam.client().createTopicIfAbsent("lines", 1, Map.of());
+        try (var lines = TopicWriter.of(splashdam, "lines", Serdes.String(), Serdes.String())) {
+            lines.write("wrong", Long.toString(Long.MAX_VALUE / 2), 1);
+            lines.write("right", "1", 1);
+        }
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(
+                        "lines",
+                        Consumed.with(Serdes.String(), Serdes.String())
+                                .withTimestampExtractor((record, timeMs) -> Long.parseLong((String) record.value())))
+                .filter((key, value) -> key.equals("right"))
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMinutes(1)))
+                .count();
+        try (KafkaStreams streams = observed(instance("a", splashdam.listen(0), builder.build()), SHUTDOWN_CLIENT)) {
+            streams.start();
+            assertThat(streams.app().awaitCaughtUp(PATIENCE)).isTrue();
+        }
+        assertThat(failures).isEmpty();
     }
 
     @Test

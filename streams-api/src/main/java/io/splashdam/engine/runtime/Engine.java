@@ -145,10 +145,17 @@ public final class Engine implements AutoCloseable {
         transaction.open();
     }
 
-    /** Adds a restored task and starts it. */
+    /** Adds a restored task and starts it. The engine closes its stores, also after a failure. */
     void add(SubTopology part, RestoredTask restored) {
-        finishCommit();
-        taskRunner.build(part, restored.id().partition(), restored.stores());
+        StateStores opened = restored.stores();
+        try {
+            finishCommit();
+            taskRunner.build(part, restored.id().partition(), opened);
+        } finally {
+            if (opened != null && !taskRunner.has(restored.id())) {
+                opened.close();
+            }
+        }
         restored.committed().forEach(taskRunner::onStarted);
         taskRunner.resume();
         positions.putAll(restored.offsets());
@@ -164,9 +171,11 @@ public final class Engine implements AutoCloseable {
         taskRunner.remove(task).forEach(positions::remove);
         runByIds();
         if (opened != null) {
-            opened.write(taskRunner.nowMs());
-            long position = TaskStores.position(opened);
-            task.close();
+            long position;
+            try (task) {
+                opened.write(taskRunner.nowMs());
+                position = TaskStores.position(opened);
+            }
             stores.onPositionStored(id, position);
         } else {
             task.close();

@@ -28,6 +28,8 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     private final StoreOpener opener;
     private final StateUpdater stateUpdater;
     private final Set<TaskId> restoring = new HashSet<>();
+    /** The tasks whose locks this thread must release. It includes those that have failed to start or to close. */
+    private final Set<TaskId> locked = new HashSet<>();
     /** True after the first assignment by the group. */
     private boolean isMember;
 
@@ -83,6 +85,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             throw new CommitFailure(lost, null);
         }
         for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
+            locked.add(ready.id());
             opener.followed().remove(ready.id());
             engine.add(layout.part(ready.id()), ready);
             ready.offsets().forEach(member::assign);
@@ -129,6 +132,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             }
             for (TaskId task : running) {
                 engine.remove(task);
+                locked.remove(task);
                 opener.release(task);
             }
         }
@@ -182,9 +186,8 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
 
     @Override
     public void close() {
-        for (TaskId task : engine.taskIds()) {
-            opener.release(task);
-        }
+        locked.forEach(opener::release);
+        locked.clear();
         stateUpdater.close();
     }
 }

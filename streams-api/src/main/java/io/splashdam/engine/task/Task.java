@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the thread that runs it. Created by {@link TaskBuilder}.
  */
 public final class Task implements AutoCloseable {
+    /** Well below the default of {@code message.timestamp.after.max.ms}, which is one hour. */
+    private static final long MAX_CHANGE_AHEAD_MS = 600_000;
+
     private final TaskId id;
     private final Map<String, TaskSource> sources;
     private final Map<String, Operator> operators;
@@ -347,13 +350,17 @@ public final class Task implements AutoCloseable {
         return changes;
     }
 
-    /** Returns a time that is not before those of the records and punctuations that have changed the stores. */
+    /**
+     * Returns a time that is not before those of the records and punctuations that have changed the stores, unless it
+     * is so far in the future that a broker may reject it. The record with that time may not have changed any store.
+     */
     private long changeTimeMs() {
         long timeMs = lastPunctuationMs;
         for (TaskSource source : sources.values()) {
             timeMs = Math.max(timeMs, source.input().partitionTimeMs());
         }
-        return timeMs == TaskProgress.NONE ? taskProgress.wallClockMs() : timeMs;
+        long nowMs = taskProgress.wallClockMs();
+        return timeMs == TaskProgress.NONE || timeMs - nowMs > MAX_CHANGE_AHEAD_MS ? nowMs : timeMs;
     }
 
     private void writeChangelog(KeyValueStore store, Outputs.TopicOutput changelog) {
@@ -437,9 +444,12 @@ public final class Task implements AutoCloseable {
 
     @Override
     public void close() {
-        operators.values().forEach(Operator::close);
-        if (stores != null) {
-            stores.close();
+        try {
+            operators.values().forEach(Operator::close);
+        } finally {
+            if (stores != null) {
+                stores.close();
+            }
         }
     }
 }
