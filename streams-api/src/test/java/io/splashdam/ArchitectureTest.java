@@ -21,6 +21,7 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.TaskCorruptedException;
+import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +55,7 @@ class ArchitectureTest {
             Set.of("embedded"),
             Set.of("engine.kafka"),
             Set.of("engine.runtime"),
-            Set.of("engine.dsl"),
+            Set.of("engine.assignment", "engine.dsl"),
             Set.of("engine.async", "engine.delay"),
             Set.of("engine.task"),
             Set.of("engine.processor"),
@@ -153,14 +154,19 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.splashdam.engine.kafka..")
             .and()
             .doNotBelongToAnyOf(
-                    KafkaClientSupplier.class, DefaultKafkaClientSupplier.class, TaskCorruptedException.class)
+                    KafkaClientSupplier.class,
+                    DefaultKafkaClientSupplier.class,
+                    TaskCorruptedException.class,
+                    TaskAssignor.class)
             .should()
             .dependOnClassesThat(resideInAnyPackage("org.apache.kafka.clients..")
                     .and(not(belongToAnyOf(ConsumerRecord.class, ProducerRecord.class))));
 
-    /** Kafka has no public implementation of headers. */
+    /** Kafka has no public implementation of headers, and none of the protocol of streams groups. */
     @ArchTest
     static final ArchRule ofKafkaOnlyWhatIsPublic = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.]kafka[.]Streams(Member|GroupData)")
             .should()
             .dependOnClassesThat(resideInAnyPackage("org.apache.kafka..internals..")
                     .and(not(belongToAnyOf(RecordHeader.class, RecordHeaders.class))));

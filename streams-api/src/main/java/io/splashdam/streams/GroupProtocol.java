@@ -2,7 +2,7 @@ package io.splashdam.streams;
 
 import java.util.Locale;
 
-/** Lists the values of {@code group.protocol}. An application always uses the classic protocol. */
+/** Lists the values of {@code group.protocol}. */
 public enum GroupProtocol {
     /** The classic protocol of consumer groups. */
     CLASSIC("CLASSIC"),

@@ -1,6 +1,7 @@
 package io.splashdam.streams;
 
 import io.splashdam.engine.app.Artifact;
+import io.splashdam.engine.app.GroupSettingsParser;
 import io.splashdam.engine.app.HandlerSettings;
 import io.splashdam.engine.app.InstanceContext;
 import io.splashdam.engine.app.InstanceMetrics;
@@ -20,6 +21,7 @@ import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
 import io.splashdam.streams.errors.StreamsStoppedException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
+import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TaskId;
@@ -202,6 +204,8 @@ public class KafkaStreams implements AutoCloseable {
 
     private KafkaStreams(Topology topology, AppConfig config, @Nullable KafkaClientSupplier clientSupplier, Time time) {
         Artifact.checkClassPath();
+        // Kafka Streams reports invalid settings before the start.
+        GroupSettingsParser.parse(config, topology.snapshot());
         Map<String, Object> settings = new HashMap<>(config.given());
         settings.keySet().removeIf(key -> !KafkaCluster.isSetting(key));
         Object bootstrap = settings.remove(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
@@ -299,6 +303,11 @@ public class KafkaStreams implements AutoCloseable {
     /** Sets the listener for the restoration of stores, or none for null. Must be called before {@link #start}. */
     public void setGlobalStateRestoreListener(@Nullable StateRestoreListener listener) {
         app.setGlobalStateRestoreListener(listener != null ? listener : new StateRestoreListener() {});
+    }
+
+    /** Sets the listener for the updates of standby tasks, or none for null. Must be called before {@link #start}. */
+    public void setStandbyUpdateListener(@Nullable StandbyUpdateListener standbyListener) {
+        app.setStandbyUpdateListener(standbyListener);
     }
 
     /** Sets the handler that decides whether a failed thread is replaced. Must be called before {@link #start}. */

@@ -30,6 +30,7 @@ import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ReadOnlySessionStore;
@@ -81,6 +82,7 @@ public final class StreamsApp implements AutoCloseable {
     private volatile @Nullable StreamsUncaughtExceptionHandler uncaughtHandler;
     private boolean isPaused;
     private volatile StateRestoreListener restoreListener = new StateRestoreListener() {};
+    private @Nullable StandbyUpdateListener standbyListener;
     private String server;
     private @Nullable Throwable failure;
     private volatile @Nullable AppThreads threads; // once started
@@ -172,6 +174,12 @@ public final class StreamsApp implements AutoCloseable {
         restoreListener = newListener;
     }
 
+    /** Sets the listener for the updates of standby tasks, or none for null. Must be called before {@link #start}. */
+    public synchronized void setStandbyUpdateListener(@Nullable StandbyUpdateListener newListener) {
+        expectCreated();
+        standbyListener = newListener;
+    }
+
     /**
      * Sets the {@code host:port} at which other instances can query this one, unless {@code application.server} is
      * set. Must be called before {@link #start}.
@@ -234,7 +242,7 @@ public final class StreamsApp implements AutoCloseable {
         expectCreated();
         AppThreads prepared = new AppThreads(topology, config, context, logClient, listener(), restoreListener, server);
         TaskBuilder.check(topology, config.serdes(), prepared.exchange() == Exchange.LOCAL);
-        prepared.open();
+        prepared.open(standbyListener);
         logClient.retain();
         return prepared;
     }

@@ -121,14 +121,14 @@ public class StreamsBuilder {
     }
 
     /**
-     * Reads the topics whose names match a pattern when the application starts. It uses the application's default
+     * Reads the topics whose names match a pattern. New topics are found only with {@code exchange=topic} on a cluster. It uses the application's default
      * serdes.
      */
     public <K, V> KStream<K, V> stream(Pattern topicPattern) {
         return stream(topicPattern, Consumed.with(null, null));
     }
 
-    /** Reads the topics whose names match a pattern when the application starts. */
+    /** Reads the topics whose names match a pattern. */
     public <K, V> KStream<K, V> stream(Pattern topicPattern, Consumed<K, V> consumed) {
         Objects.requireNonNull(topicPattern, "topicPattern can't be null");
         Objects.requireNonNull(consumed, "consumed can't be null");

@@ -95,7 +95,7 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
         return GLOBAL_CONSUMER_PREFIX + name;
     }
 
-    /** Returns the name of a setting for the tags of this instance, which have no effect. */
+    /** Returns the name of a setting for the tags of this instance. */
     public static String clientTagPrefix(String name) {
         return CLIENT_TAG_PREFIX + name;
     }

@@ -202,12 +202,12 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
                 topics);
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(String name, Pattern topicPattern) {
         return source(name, null, null, null, null, checked(topicPattern));
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(
             io.splashdam.streams.@Nullable AutoOffsetReset offsetReset, String name, Pattern topicPattern) {
         return source(name, offsetReset, null, null, null, checked(topicPattern));
@@ -223,12 +223,12 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
         return addSource(io.splashdam.streams.AutoOffsetReset.of(offsetReset), name, topicPattern);
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(TimestampExtractor timestampExtractor, String name, Pattern topicPattern) {
         return source(name, null, timestampExtractor, null, null, checked(topicPattern));
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(
             io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             TimestampExtractor timestampExtractor,
@@ -251,7 +251,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
         return addSource(io.splashdam.streams.AutoOffsetReset.of(offsetReset), timestampExtractor, name, topicPattern);
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(
             String name,
             @Nullable Deserializer<?> keyDeserializer,
@@ -260,7 +260,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
         return source(name, null, null, keyDeserializer, valueDeserializer, checked(topicPattern));
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(
             io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             String name,
@@ -290,7 +290,7 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
                 topicPattern);
     }
 
-    /** Adds a source that reads the topics whose names match a pattern when the application starts. */
+    /** Adds a source that reads the topics whose names match a pattern. */
     public Topology addSource(
             io.splashdam.streams.@Nullable AutoOffsetReset offsetReset,
             String name,

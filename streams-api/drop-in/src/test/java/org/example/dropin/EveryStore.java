@@ -56,7 +56,7 @@ public final class EveryStore {
         }
     }
 
-    private static StreamsBuilder topology(CountDownLatch results) {
+    static StreamsBuilder topology(CountDownLatch results) {
         StreamsBuilder builder = new StreamsBuilder();
         KStream<String, String> in = builder.stream("in");
         KStream<String, String> left = in.filter((key, value) -> key.equals("left"));

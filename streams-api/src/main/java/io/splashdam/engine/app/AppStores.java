@@ -13,6 +13,7 @@ import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ final class AppStores implements StoreOpener {
     private final StateDirectory directory;
     private final TaskDatabases databases;
     private final StateRestoreListener restoreListener;
+    private final StandbyReports standbys;
     private final Supplier<@Nullable GlobalStores> globals;
     private final StorePositions positions = new StorePositions();
     private final FollowedStores followed = new FollowedStores();
@@ -42,11 +44,13 @@ final class AppStores implements StoreOpener {
             StateDirectory directory,
             TaskDatabases databases,
             StateRestoreListener restoreListener,
+            StandbyReports standbys,
             Supplier<@Nullable GlobalStores> globals) {
         this.config = config;
         this.directory = directory;
         this.databases = databases;
         this.restoreListener = restoreListener;
+        this.standbys = standbys;
         this.globals = globals;
     }
 
@@ -81,6 +85,7 @@ final class AppStores implements StoreOpener {
 
     @Override
     public RestoreProgress onRestoreStart(TaskId task, String store) {
+        standbys.suspend(task, StandbyUpdateListener.SuspendReason.PROMOTED);
         return positions.tracking(
                 new StorePositions.TaskStore(task, store),
                 changelog(task, store),
@@ -99,6 +104,18 @@ final class AppStores implements StoreOpener {
                 task,
                 store,
                 outcome.records());
+    }
+
+    @Override
+    public void onRestoreSuspended(TaskId task, String store, long records) {
+        restoreListener.onRestoreSuspended(KafkaPartitions.of(changelog(task, store)), store, records);
+    }
+
+    @Override
+    public RestoreProgress onStandbyUpdate(TaskId task, String store) {
+        StorePositions.TaskStore part = new StorePositions.TaskStore(task, store);
+        TopicPartition changelog = changelog(task, store);
+        return positions.tracking(part, changelog, standbys.of(part, KafkaPartitions.of(changelog)));
     }
 
     @Override
@@ -133,6 +150,7 @@ final class AppStores implements StoreOpener {
 
     @Override
     public void release(TaskId task) {
+        standbys.suspend(task, StandbyUpdateListener.SuspendReason.MIGRATED);
         positions.released(task);
         directory.release(task);
     }

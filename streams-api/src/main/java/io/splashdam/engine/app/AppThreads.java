@@ -10,6 +10,7 @@ import io.splashdam.engine.runtime.FollowedStores;
 import io.splashdam.engine.runtime.GlobalStores;
 import io.splashdam.engine.runtime.GlobalStreamThread;
 import io.splashdam.engine.runtime.GroupLayout;
+import io.splashdam.engine.runtime.GroupSettings;
 import io.splashdam.engine.runtime.HostTasks;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StandaloneTasks;
@@ -30,6 +31,7 @@ import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.TaskMetadata;
 import io.splashdam.streams.ThreadMetadata;
 import io.splashdam.streams.errors.StreamsRebalancingException;
+import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
@@ -71,6 +73,8 @@ public final class AppThreads {
     private final List<ThreadShare> shares = new CopyOnWriteArrayList<>();
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable Members members;
+    private @Nullable TopicWatch topicWatch;
+    private @Nullable StandbyUpdateListener standbyListener;
     private @Nullable Election election;
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
@@ -102,7 +106,8 @@ public final class AppThreads {
      *
      * @throws io.splashdam.engine.runtime.StartFailure if another instance uses the directory
      */
-    public void open() {
+    public void open(@Nullable StandbyUpdateListener standbyListener) {
+        this.standbyListener = standbyListener;
         StartChecks.expectNoConnectors(topology);
         directory = StateDirectory.open(config.stateDir(), config.applicationId());
     }
@@ -114,15 +119,23 @@ public final class AppThreads {
      * @throws io.splashdam.engine.runtime.StartFailure if a topic is missing
      */
     public void prepare() {
-        topology = FoundSources.of(
-                topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
+        boolean isInGroup = exchange() == Exchange.TOPIC && logClient.hasGroups();
+        topology = isInGroup
+                ? FoundSources.soFar(topology, config, logClient::topics)
+                : FoundSources.of(
+                        topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
         TaskPlan ready = TaskPlan.of(topology, logClient::partitionCount, exchange());
         StartChecks.run(topology, config, logClient);
         RepartitionTopics repartitions =
                 new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings());
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = new AppStores(
-                config, opened, new TaskDatabases(topology, config, opened, logClient), restoreListener, this::globals);
+                config,
+                opened,
+                new TaskDatabases(topology, config, opened, logClient),
+                restoreListener,
+                new StandbyReports(standbyListener),
+                this::globals);
         stores = openStores;
         opened.deleteStoresOfOtherLog(logClient.logId());
         if (!topology.globals().isEmpty()) {
@@ -131,28 +144,14 @@ public final class AppThreads {
         if (!topology.repartitions().isEmpty()) {
             opened.checkExchange(exchange());
         }
+        if (isInGroup) {
+            prepareMembers(opened, openStores);
+            return;
+        }
         if (exchange() == Exchange.TOPIC) {
             repartitions.create(ready);
         } else {
             repartitions.expectNone();
-        }
-        if (exchange() == Exchange.TOPIC && logClient.hasGroups()) {
-            Members sharing = new Members(
-                    topology,
-                    ready,
-                    config,
-                    context,
-                    engineConfig("0", config.threads()),
-                    logClient,
-                    opened,
-                    openStores,
-                    server);
-            members = sharing;
-            taskPlan = ready;
-            for (int number = 1; number <= config.threads(); number++) {
-                threads.add(sharing.thread(number, listener));
-            }
-            return;
         }
         election = logClient.election(config.applicationId());
         shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
@@ -160,6 +159,32 @@ public final class AppThreads {
             threads.add(thread(threads.size() + 1, ready, share, openStores));
         }
         taskPlan = ready;
+    }
+
+    private void prepareMembers(StateDirectory opened, AppStores openStores) {
+        GroupSettings settings = GroupSettingsParser.parse(config, topology);
+        TopicWatch watch = new TopicWatch(topology, config, logClient, settings.topicCheckIntervalMs(), this::usePlan);
+        Members sharing = new Members(
+                watch,
+                settings,
+                config,
+                context,
+                engineConfig("0", config.threads()),
+                logClient,
+                opened,
+                openStores,
+                server);
+        topicWatch = watch;
+        members = sharing;
+        usePlan(watch.plan());
+        for (int number = 1; number <= config.threads(); number++) {
+            threads.add(sharing.thread(number, listener));
+        }
+    }
+
+    private void usePlan(TopicWatch.Plan plan) {
+        topology = plan.topology();
+        taskPlan = plan.tasks();
     }
 
     private GlobalStreamThread globalThread(AppStores openStores) {
@@ -408,6 +433,9 @@ public final class AppThreads {
         if (globalStreamThread != null) {
             globalStreamThread.start();
         }
+        if (topicWatch != null) {
+            topicWatch.start();
+        }
         pause(isPaused);
         threads.forEach(StreamThread::start);
     }
@@ -469,6 +497,9 @@ public final class AppThreads {
 
     /** Releases the shared resources. Must be called only when no thread is running. */
     public void releaseResources() {
+        if (topicWatch != null) {
+            topicWatch.close();
+        }
         if (election != null) {
             election.close();
         }

@@ -5,6 +5,7 @@ import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.HashMap;
 import java.util.List;
@@ -20,10 +21,15 @@ public final class FoundSources {
     private final String applicationId;
     private final @Nullable RowTimestampExtractor defaultTimes;
     private final Supplier<Set<String>> present;
+    private final boolean mayFindNothing;
     private final Map<String, String> readers = new HashMap<>(); // by topic
 
     private FoundSources(
-            String applicationId, @Nullable TimestampExtractor defaultExtractor, Supplier<Set<String>> present) {
+            String applicationId,
+            @Nullable TimestampExtractor defaultExtractor,
+            Supplier<Set<String>> present,
+            boolean mayFindNothing) {
+        this.mayFindNothing = mayFindNothing;
         this.applicationId = applicationId;
         this.defaultTimes = UserChoices.times(defaultExtractor);
         this.present = present;
@@ -40,7 +46,16 @@ public final class FoundSources {
             String applicationId,
             @Nullable TimestampExtractor defaultExtractor,
             Supplier<Set<String>> present) {
-        FoundSources found = new FoundSources(applicationId, defaultExtractor, present);
+        return of(topology, new FoundSources(applicationId, defaultExtractor, present, false));
+    }
+
+    /** Returns the topology with the topics that match now. A pattern may match none, because the caller looks again. */
+    static ProcessorTopology soFar(ProcessorTopology topology, AppConfig config, Supplier<Set<String>> present) {
+        return of(
+                topology, new FoundSources(config.applicationId(), config.defaultTimestampExtractor(), present, true));
+    }
+
+    private static ProcessorTopology of(ProcessorTopology topology, FoundSources found) {
         return topology.withSources(
                 source -> source.topics().stream().anyMatch(topology::isRepartition) ? source : found.complete(source));
     }
@@ -65,7 +80,7 @@ public final class FoundSources {
                 .filter(topic -> pattern.matcher(topic).matches() && !isOwn(topic))
                 .sorted()
                 .toList();
-        if (topics.isEmpty()) {
+        if (topics.isEmpty() && !mayFindNothing) {
             throw new StartFailure("No topic has a name like " + pattern + ", which " + source
                     + " reads; create one before the application starts");
         }

@@ -10,6 +10,7 @@ import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.InvalidStateStoreException;
+import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
@@ -57,7 +58,10 @@ final class LocalPartitions {
 
     /** Returns true if all threads have restored the stores of their active tasks. */
     boolean isRunning() {
-        return app.threads().stream().allMatch(thread -> thread.state() == ThreadState.RUNNING || thread.hasEnded());
+        // There are no threads until the application has reached its cluster.
+        return !app.threads().isEmpty()
+                && app.threads().stream()
+                        .allMatch(thread -> thread.state() == ThreadState.RUNNING || thread.hasEnded());
     }
 
     /** Returns the partitions in the order of their numbers. */
@@ -102,7 +106,7 @@ final class LocalPartitions {
             try {
                 return shared.read(query);
             } catch (IllegalStateException e) {
-                throw new InvalidStateStoreException("Global store " + spec.name() + " is not open", e);
+                throw new StateStoreNotAvailableException("Global store " + spec.name() + " is not open", e);
             }
         }
     }

@@ -5,12 +5,13 @@ import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.GroupLayout;
 import io.splashdam.engine.runtime.GroupMember;
 import io.splashdam.engine.runtime.GroupMemberTasks;
+import io.splashdam.engine.runtime.GroupSettings;
 import io.splashdam.engine.runtime.HostTasks;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StateDirectory;
 import io.splashdam.engine.runtime.StateUpdater;
-import io.splashdam.engine.runtime.StoreOpener;
 import io.splashdam.engine.runtime.StreamThread;
+import io.splashdam.engine.runtime.SubTopologyTopics;
 import io.splashdam.engine.runtime.TaskPlan;
 import io.splashdam.engine.runtime.ThreadTasks;
 import io.splashdam.engine.topology.ProcessorTopology;
@@ -19,6 +20,7 @@ import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -28,32 +30,31 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the threads of an application that shares its tasks with other instances. Each thread is a group member. */
 final class Members {
-    private final ProcessorTopology topology;
-    private final TaskPlan taskPlan;
+    private final TopicWatch topics;
+    private final GroupSettings settings;
     private final AppConfig config;
     private final InstanceContext instance;
     private final EngineConfig engineConfig;
     private final LogClient logClient;
     private final StateDirectory directory;
-    private final StoreOpener opener;
-    private final GroupLayout layout;
+    private final AppStores opener;
     private final String server;
     private volatile List<HostTasks> hosts = List.of();
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
 
     /** @param server {@code application.server}, or empty */
     Members(
-            ProcessorTopology topology,
-            TaskPlan taskPlan,
+            TopicWatch topics,
+            GroupSettings settings,
             AppConfig config,
             InstanceContext instance,
             EngineConfig engineConfig,
             LogClient logClient,
             StateDirectory directory,
-            StoreOpener opener,
+            AppStores opener,
             String server) {
-        this.topology = topology;
-        this.taskPlan = taskPlan;
+        this.topics = topics;
+        this.settings = settings;
         this.config = config;
         this.instance = instance;
         this.engineConfig = engineConfig;
@@ -61,7 +62,6 @@ final class Members {
         this.directory = directory;
         this.opener = opener;
         this.server = server;
-        this.layout = new GroupLayout(topology, taskPlan, config.applicationId(), logClient::partitionCount);
     }
 
     StreamThread thread(int number, StreamThread.Listener listener) {
@@ -83,11 +83,16 @@ final class Members {
     }
 
     GroupLayout layout() {
-        return layout;
+        return topics.plan().layout();
     }
 
     private ThreadTasks threadTasks(int number, String name) {
-        GroupMember member = logClient.member(config.applicationId(), number, config.guarantee(), new Context());
+        TopicWatch.Plan plan = topics.plan();
+        ProcessorTopology topology = plan.topology();
+        TaskPlan taskPlan = plan.tasks();
+        GroupLayout layout = plan.layout();
+        Context context = new Context(plan);
+        GroupMember member = logClient.member(config.applicationId(), number, config.guarantee(), context);
         Engine engine = new Engine(topology, taskPlan, engineConfig, logClient, opener, member.transaction());
         StateUpdater stateUpdater = new StateUpdater(
                 config.applicationId() + "-restore-" + number,
@@ -99,13 +104,41 @@ final class Members {
                 layout,
                 config.stateFlushIntervalMs(),
                 InstantSource.system());
-        return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater);
+        return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater, context::isOutdated);
     }
 
     private final class Context implements GroupMember.Context {
+        private final TopicWatch.Plan plan;
+
+        Context(TopicWatch.Plan plan) {
+            this.plan = plan;
+        }
+
+        // Each plan is a new object, and this is called for each batch.
+        @SuppressWarnings("ReferenceEquality")
+        boolean isOutdated() {
+            topics.throwIfInvalid();
+            return topics.plan() != plan;
+        }
+
         @Override
         public GroupLayout layout() {
-            return layout;
+            return plan.layout();
+        }
+
+        @Override
+        public List<SubTopologyTopics> topics() {
+            return GroupTopics.of(plan.topology(), config, engineConfig.additionalWindowRetentionMs());
+        }
+
+        @Override
+        public void checkTopics() {
+            topics.request();
+        }
+
+        @Override
+        public Map<TaskId, Long> knownEnds() {
+            return opener.positions().sums(StorePositions.ChangelogPosition::endOffset);
         }
 
         @Override
@@ -115,12 +148,18 @@ final class Members {
 
         @Override
         public Map<TaskId, Long> storedPositions() {
-            return config.store() == StoreKind.IN_MEMORY ? Map.of() : directory.storedPositions();
+            Map<TaskId, Long> stored =
+                    new HashMap<>(config.store() == StoreKind.IN_MEMORY ? Map.of() : directory.storedPositions());
+            // The stores of standbys are ahead of what was last written to the directory.
+            opener.positions()
+                    .sums(StorePositions.ChangelogPosition::offset)
+                    .forEach((task, position) -> stored.merge(task, position, Math::max));
+            return stored;
         }
 
         @Override
-        public int standbyReplicas() {
-            return config.standbyReplicas();
+        public GroupSettings settings() {
+            return settings;
         }
 
         @Override
@@ -143,7 +182,7 @@ final class Members {
      * Returns the object that runs queries on a store. Only partitions whose tasks run in this instance can be queried.
      */
     StoreOwner owner(String store, int subTopology) {
-        int partitions = taskPlan.partitions().getOrDefault(subTopology, 0);
+        int partitions = topics.plan().tasks().partitions().getOrDefault(subTopology, 0);
         return new Owner(threads, store, subTopology, partitions);
     }
 

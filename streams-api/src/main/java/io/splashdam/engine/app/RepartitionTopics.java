@@ -18,7 +18,7 @@ final class RepartitionTopics {
     /**
      * The same settings as in Kafka Streams: records never expire, and the application deletes them after processing.
      */
-    private static final Map<String, String> SETTINGS = Map.of(
+    static final Map<String, String> SETTINGS = Map.of(
             "cleanup.policy", "delete",
             "retention.ms", "-1",
             "segment.bytes", "52428800",
@@ -46,6 +46,10 @@ final class RepartitionTopics {
     void create(TaskPlan taskPlan) {
         expectNoWatermarksBetween();
         taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
+            if (partitions == 0) {
+                // Its writer reads a pattern that matches no topic yet.
+                return;
+            }
             String topic = Exchange.physical(applicationId, name);
             logClient.createTopicIfAbsent(topic, partitions, settings);
             int present = logClient.partitionCount(topic);

@@ -4,8 +4,10 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongFunction;
 
 /** Tracks the changelog offsets of open stores while they are restored or updated as standbys. Thread-safe. */
 final class StorePositions {
@@ -14,21 +16,24 @@ final class StorePositions {
     /** Identifies a store of a task. */
     record TaskStore(TaskId task, String store) {}
 
-    /** Holds a changelog partition and the next offset to read from it. */
-    record ChangelogPosition(TopicPartition changelog, long offset) {}
+    /** Holds a changelog partition, the next offset to read from it, and its last known end. */
+    record ChangelogPosition(TopicPartition changelog, long offset, long endOffset) {}
 
     /** Returns a listener that records the progress of a restoration and then calls the given listener. */
     RestoreProgress tracking(TaskStore part, TopicPartition changelog, RestoreProgress by) {
         return new RestoreProgress() {
+            private long endOffset;
+
             @Override
             public void onPlanned(RestorePlan plan) {
-                positions.put(part, new ChangelogPosition(changelog, from(plan)));
+                endOffset = plan.to();
+                positions.put(part, new ChangelogPosition(changelog, from(plan), endOffset));
                 by.onPlanned(plan);
             }
 
             @Override
             public void onRestored(long nextOffset, long recordsSoFar) {
-                positions.put(part, new ChangelogPosition(changelog, nextOffset));
+                positions.put(part, new ChangelogPosition(changelog, nextOffset, endOffset));
                 by.onRestored(nextOffset, recordsSoFar);
             }
         };
@@ -36,7 +41,7 @@ final class StorePositions {
 
     /** Records that a store has been restored to the end offset of the plan. */
     void reached(TaskStore part, TopicPartition changelog, RestorePlan plan) {
-        positions.put(part, new ChangelogPosition(changelog, plan.to()));
+        positions.put(part, new ChangelogPosition(changelog, plan.to(), plan.to()));
     }
 
     void released(TaskId task) {
@@ -47,7 +52,14 @@ final class StorePositions {
         return Map.copyOf(positions);
     }
 
-    private static long from(RestorePlan plan) {
+    /** Returns for each task the sum of an offset of its stores. */
+    Map<TaskId, Long> sums(ToLongFunction<ChangelogPosition> offset) {
+        Map<TaskId, Long> sums = new HashMap<>();
+        positions.forEach((part, position) -> sums.merge(part.task(), offset.applyAsLong(position), Long::sum));
+        return sums;
+    }
+
+    static long from(RestorePlan plan) {
         return plan instanceof RestorePlan.Full full
                 ? full.from()
                 : plan instanceof RestorePlan.Tail tail ? tail.from() : plan.to();

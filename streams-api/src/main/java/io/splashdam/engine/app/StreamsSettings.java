@@ -48,6 +48,15 @@ public final class StreamsSettings {
             "auto.offset.reset",
             "num.stream.threads",
             "num.standby.replicas",
+            "acceptable.recovery.lag",
+            "group.protocol",
+            "max.warmup.replicas",
+            "probing.rebalance.interval.ms",
+            "rack.aware.assignment.non_overlap_cost",
+            "rack.aware.assignment.strategy",
+            "rack.aware.assignment.tags",
+            "rack.aware.assignment.traffic_cost",
+            "task.assignor.class",
             "exchange",
             "repartition.purge.interval.ms",
             "deserialization.exception.handler",
@@ -81,22 +90,13 @@ public final class StreamsSettings {
 
     /** Settings of Kafka Streams that have no effect here. */
     private static final Set<String> WITHOUT_MEANING = Set.of(
-            "acceptable.recovery.lag",
             "allow.os.group.write.access",
             "buffered.records.per.partition",
-            "group.protocol",
             "log.summary.interval.ms",
-            "max.warmup.replicas",
             "poll.ms",
-            "probing.rebalance.interval.ms",
-            "rack.aware.assignment.non_overlap_cost",
-            "rack.aware.assignment.strategy",
-            "rack.aware.assignment.tags",
-            "rack.aware.assignment.traffic_cost",
             "state.cleanup.delay.ms",
             "state.cleanup.dir.max.age.ms",
             "statestore.uncommitted.max.bytes",
-            "task.assignor.class",
             "task.timeout.ms",
             "upgrade.from");
 

@@ -25,7 +25,9 @@ import io.splashdam.streams.state.DslWindowParams;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +181,9 @@ final class StreamStreamJoins<K, V1, V2, R> {
                 EmitStrategy.onWindowUpdate(),
                 false,
                 DslStoreFormat.PLAIN);
+        // As in Kafka Streams, the changelog is not compacted, because each record has a key of its own.
+        Map<String, String> changelogConfig = new HashMap<>(how.changelogConfig());
+        changelogConfig.put("cleanup.policy", "delete");
         graph.builder()
                 .addStore(
                         new StoreSpec(
@@ -188,7 +193,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
                                         StoreShape.window(windows.size() + windows.gracePeriodMs(), true))
                                 .withType(StoreTypes.ofDsl(
                                         supplier, how.storeType(), suppliers -> suppliers.windowStore(params)))
-                                .withChangelogConfig(how.changelogConfig()),
+                                .withChangelogConfig(changelogConfig),
                         new StoreSerdes(keys, values));
         return new JoinBuffer.Side(name, keys, values);
     }

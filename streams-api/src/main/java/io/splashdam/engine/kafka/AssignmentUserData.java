@@ -3,94 +3,88 @@ package io.splashdam.engine.kafka;
 import io.splashdam.engine.runtime.HostTasks;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user data that the group leader sends to a member together with its partitions.
+ * The user data that the group leader sends to a member together with its partitions. {@link UserData} describes the
+ * fields.
  *
  * <pre>
- *   version (2) │ has more (0, 1) │ standby │ count │ (bytes of server │ server │ active │ standby)…
- *   │ join id │ requests shutdown (0, 1)
- *   standby, active: count │ (sub-topology │ partition)…
+ *   version (2) │ has moving tasks │ standby tasks │ count │ (server │ active tasks │ standby tasks)…
+ *   since 2:    │ join id │ requests shutdown │ layout │ follow-up time │ warm-up positions
  * </pre>
  *
- * @param hasFollowUpRebalance true if tasks are moving between members; they are assigned by the next rebalance
+ * @param hasMovingTasks true if tasks are moving between members; they are assigned by the next rebalance
  * @param standby the standby tasks of the member
  * @param hosts the tasks of each instance that accepts queries
  * @param joinId that of the subscription for which the assignment was made. A static member that restarts gets the
  *     assignment of its predecessor
  * @param requestsShutdown true if all members are to stop
+ * @param layout the fingerprint of the partitions that the leader knows
+ * @param followUpMs the time at which the member begins another rebalance, or {@link #NEVER}
+ * @param warmUps for standbys that are to become active: the position at which they have caught up
  */
 record AssignmentUserData(
-        boolean hasFollowUpRebalance,
+        boolean hasMovingTasks,
         Set<TaskId> standby,
         List<HostTasks> hosts,
         long joinId,
-        boolean requestsShutdown) {
+        boolean requestsShutdown,
+        int layout,
+        long followUpMs,
+        Map<TaskId, Long> warmUps) {
+    static final long NEVER = Long.MAX_VALUE;
     private static final short VERSION = 2;
 
+    static AssignmentUserData shutdown(long joinId) {
+        return new AssignmentUserData(false, Set.of(), List.of(), joinId, true, 0, NEVER, Map.of());
+    }
+
     ByteBuffer encode() {
-        int bytes = 2 + 1 + bytes(standby) + 4 + 8 + 1;
-        for (HostTasks host : hosts) {
-            bytes += 4 + host.server().getBytes(StandardCharsets.UTF_8).length;
-            bytes += bytes(host.active()) + bytes(host.standby());
-        }
-        ByteBuffer userData = ByteBuffer.allocate(bytes);
-        userData.putShort(VERSION).put((byte) (hasFollowUpRebalance ? 1 : 0));
-        put(userData, standby);
-        userData.putInt(hosts.size());
-        for (HostTasks host : hosts) {
-            byte[] server = host.server().getBytes(StandardCharsets.UTF_8);
-            userData.putInt(server.length).put(server);
-            put(userData, host.active());
-            put(userData, host.standby());
-        }
-        return userData.putLong(joinId).put((byte) (requestsShutdown ? 1 : 0)).flip();
-    }
-
-    private static int bytes(Set<TaskId> tasks) {
-        return 4 + tasks.size() * 8;
-    }
-
-    private static void put(ByteBuffer userData, Set<TaskId> tasks) {
-        userData.putInt(tasks.size());
-        tasks.forEach(task -> userData.putInt(task.subtopology()).putInt(task.partition()));
+        UserData userData =
+                new UserData(VERSION).flag(hasMovingTasks).tasks(standby).int32(hosts.size());
+        hosts.forEach(host -> userData.text(host.server()).tasks(host.active()).tasks(host.standby()));
+        return userData.int64(joinId)
+                .flag(requestsShutdown)
+                .int32(layout)
+                .int64(followUpMs)
+                .positions(warmUps)
+                .buffer();
     }
 
     /**
      * Decodes the user data. Missing data results in an empty assignment. Additional fields of newer versions are
      * ignored.
+     *
+     * @param joinId is used if the leader is too old to return it
      */
-    static AssignmentUserData decode(@Nullable ByteBuffer encoded) {
+    static AssignmentUserData decode(@Nullable ByteBuffer encoded, long joinId) {
         if (encoded == null || encoded.remaining() < 2) {
-            return new AssignmentUserData(false, Set.of(), List.of(), 0, false);
+            return new AssignmentUserData(false, Set.of(), List.of(), joinId, false, 0, NEVER, Map.of());
         }
-        ByteBuffer userData = encoded.duplicate();
-        userData.getShort();
-        boolean hasFollowUpRebalance = userData.get() != 0;
-        Set<TaskId> standby = tasks(userData);
+        ByteBuffer from = encoded.duplicate();
+        from.getShort();
+        boolean hasMovingTasks = from.get() != 0;
+        Set<TaskId> standby = UserData.readTasks(from);
         List<HostTasks> hosts = new ArrayList<>();
         // Older versions do not contain the hosts.
-        for (int left = userData.remaining() < 4 ? 0 : userData.getInt(); left > 0; left--) {
-            byte[] server = new byte[userData.getInt()];
-            userData.get(server);
-            hosts.add(new HostTasks(new String(server, StandardCharsets.UTF_8), tasks(userData), tasks(userData)));
+        for (int left = from.hasRemaining() ? from.getInt() : 0; left > 0; left--) {
+            hosts.add(new HostTasks(UserData.readText(from), UserData.readTasks(from), UserData.readTasks(from)));
         }
-        return userData.hasRemaining()
-                ? new AssignmentUserData(hasFollowUpRebalance, standby, hosts, userData.getLong(), userData.get() != 0)
-                : new AssignmentUserData(hasFollowUpRebalance, standby, hosts, 0, false);
-    }
-
-    private static Set<TaskId> tasks(ByteBuffer userData) {
-        Set<TaskId> tasks = new TreeSet<>();
-        for (int left = userData.getInt(); left > 0; left--) {
-            tasks.add(new TaskId(userData.getInt(), userData.getInt()));
-        }
-        return tasks;
+        return from.hasRemaining()
+                ? new AssignmentUserData(
+                        hasMovingTasks,
+                        standby,
+                        hosts,
+                        from.getLong(),
+                        from.get() != 0,
+                        from.getInt(),
+                        from.getLong(),
+                        UserData.readPositions(from))
+                : new AssignmentUserData(hasMovingTasks, standby, hosts, joinId, false, 0, NEVER, Map.of());
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -171,6 +172,23 @@ record ClientSettings(
         all.put(ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, List.of(assignor.getName()));
         all.putAll(assignorConfig);
         return all;
+    }
+
+    /** Returns the settings of a member of a streams group. It is static only if the user has set an instance id. */
+    Map<String, Object> streamsMember(IsolationLevel isolation, String group, int number) {
+        Map<String, Object> all = mainConsumer(isolation);
+        // Kafka's consumer does not know the value streams. Its other arguments choose the protocol.
+        all.put(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
+        all.put(ConsumerConfig.GROUP_ID_CONFIG, group);
+        all.computeIfPresent(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, (key, instance) -> instance + "-" + number);
+        return all;
+    }
+
+    /** Returns the {@code client.rack} of the consumers of source topics. */
+    Optional<String> rack() {
+        return Optional.ofNullable(base("consumer.", "main.consumer.").get(ConsumerConfig.CLIENT_RACK_CONFIG))
+                .map(String::valueOf)
+                .filter(rack -> !rack.isEmpty());
     }
 
     /**

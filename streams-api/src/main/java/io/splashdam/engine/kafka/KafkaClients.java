@@ -74,6 +74,12 @@ public final class KafkaClients {
         return create(any -> ClientIds.consumer(owner), config, all -> consumer(all, supplier::getConsumer));
     }
 
+    /** Creates a consumer of source topics with a factory other than the supplier. */
+    Consumer<Object, Object> mainConsumer(
+            Map<String, Object> config, Function<Map<String, Object>, Consumer<Object, Object>> factory) {
+        return create(any -> ClientIds.consumer(owner), config, factory);
+    }
+
     /** Creates a consumer of changelogs. See {@link #buffer} for its keys and values. */
     Consumer<Object, Object> restoreConsumer(Map<String, Object> config) {
         return create(ClientIds::restoreConsumer, config, all -> consumer(all, supplier::getRestoreConsumer));

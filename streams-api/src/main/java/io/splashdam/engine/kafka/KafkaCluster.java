@@ -11,6 +11,8 @@ import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.GroupProtocol;
+import java.lang.reflect.Constructor;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -34,7 +37,9 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -109,6 +114,32 @@ public final class KafkaCluster implements LogClient {
         return ClientSettings.isSetting(key);
     }
 
+    /**
+     * Checks that kafka-clients has the internal classes for {@code group.protocol=streams}. They change in each version.
+     *
+     * @throws ConfigException if it has not
+     */
+    public static void checkStreamsProtocol() {
+        try {
+            Constructor<?> unused = Class.forName(
+                            "org.apache.kafka.clients.consumer.internals.StreamsRebalanceData",
+                            false,
+                            KafkaCluster.class.getClassLoader())
+                    .getConstructor(
+                            UUID.class,
+                            Optional.class,
+                            Optional.class,
+                            Map.class,
+                            Map.class,
+                            Supplier.class,
+                            Supplier.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ConfigException(
+                    "group.protocol=streams requires kafka-clients 4.4, but another version is on the class path;"
+                            + " use that version, or group.protocol=classic");
+        }
+    }
+
     @Override
     public String logId() {
         return admin.call(
@@ -124,6 +155,12 @@ public final class KafkaCluster implements LogClient {
     public int partitionCount(String topic) {
         TopicDescription description = description(topic);
         return description == null ? -1 : description.partitions().size();
+    }
+
+    /** Returns the partitions of a topic, or none if it does not exist. */
+    List<TopicPartitionInfo> partitions(String topic) {
+        TopicDescription description = description(topic);
+        return description == null ? List.of() : description.partitions();
     }
 
     @Override
@@ -224,8 +261,10 @@ public final class KafkaCluster implements LogClient {
     @Override
     public GroupMember member(
             String applicationId, int number, ProcessingGuarantee guarantee, GroupMember.Context context) {
-        return new KafkaMember(
-                this, settings.ofThread(number), applicationId, number, guarantee, context, InstantSource.system());
+        ClientSettings ofThread = settings.ofThread(number);
+        return context.settings().protocol() == GroupProtocol.STREAMS
+                ? StreamsMember.of(this, ofThread, applicationId, number, guarantee, context)
+                : new ClassicMember(this, ofThread, applicationId, number, guarantee, context);
     }
 
     @Override

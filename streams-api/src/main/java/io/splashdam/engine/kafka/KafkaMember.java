@@ -7,16 +7,14 @@ import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
@@ -25,37 +23,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of the application's consumer group. It uses Kafka's classic group protocol, and {@link TaskAssignor}
- * assigns the partitions.
- *
- * <p>The {@code group.instance.id} does not change when the application restarts with the same state directory. If it
- * returns before the session expires, it gets its tasks back without a rebalance (KIP-345). Partitions are paused until
- * the stores of their task have been restored.
+ * A member of the application's group, in either protocol. Partitions are paused until the stores of their task have
+ * been restored.
  *
  * <p>Owned by a stream thread, except {@link #wakeup}, which any thread may call.
  */
-final class KafkaMember extends KafkaSource implements GroupMember, ConsumerRebalanceListener {
+abstract class KafkaMember extends KafkaSource implements GroupMember {
+    static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
     private static final Logger log = LoggerFactory.getLogger(KafkaMember.class);
-    private static final long FOLLOW_UP_MS = 1_000;
     private static final long SHUTDOWN_TIMEOUT_MS = 60_000;
     private static final Duration SHUTDOWN_POLL = Duration.ofMillis(50);
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final KafkaCluster cluster;
-    private final String applicationId;
-    private final String instanceId;
+    final KafkaCluster cluster;
+    final String applicationId;
+    final GroupMember.Context context;
+    /** Does not change when the application restarts with the same state directory. */
+    final String stableId;
+
     private final ProcessingGuarantee guarantee;
-    private final GroupMember.Context context;
-    private Collection<String> topics = List.of();
+    /** The tasks of which the listener knows. */
+    private final Set<TaskId> active = new HashSet<>();
+
+    private Collection<String> topics;
     private GroupMember.@Nullable Listener listener;
     private @Nullable RuntimeException failure;
-    private boolean isJoining = true;
     private boolean isPaused;
-    private long followUpMs = Long.MAX_VALUE;
-    private boolean isLeaving;
-    private long joinId = ThreadLocalRandom.current().nextLong();
-    private boolean isRequestingShutdown;
-    private boolean hasGroupShutDown;
+    private boolean isClosed;
 
     KafkaMember(
             KafkaCluster cluster,
@@ -63,14 +56,14 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
             String applicationId,
             int number,
             ProcessingGuarantee guarantee,
-            GroupMember.Context context,
-            InstantSource clock) {
-        super(settings, settings.isolation(guarantee), clock);
+            GroupMember.Context context) {
+        super(settings, settings.isolation(guarantee), InstantSource.system());
         this.guarantee = guarantee;
         this.cluster = cluster;
         this.applicationId = applicationId;
-        this.instanceId = applicationId + "-" + context.processId() + "-" + number;
+        this.stableId = applicationId + "-" + context.processId() + "-" + number;
         this.context = context;
+        this.topics = context.layout().topics();
     }
 
     @Override
@@ -80,19 +73,8 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
         consumer();
     }
 
-    @Override
-    Consumer<Object, Object> create() {
-        TaskAssignor.MemberConnection memberConnection =
-                new TaskAssignor.MemberConnection(context, this::onJoining, this::onAssignment);
-        Consumer<Object, Object> created = settings.clients()
-                .mainConsumer(settings.member(
-                        isolation,
-                        applicationId,
-                        instanceId,
-                        TaskAssignor.class,
-                        Map.of(TaskAssignor.MEMBER_CONNECTION, memberConnection)));
-        created.subscribe(topics, this);
-        return created;
+    Collection<String> topics() {
+        return topics;
     }
 
     @Override
@@ -102,9 +84,9 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
                         cluster,
                         settings,
                         applicationId,
-                        instanceId,
+                        stableId,
                         KafkaTransaction.Owner.MEMBER,
-                        () -> settings.clients().producer(settings.memberProducer(instanceId)),
+                        () -> settings.clients().producer(settings.memberProducer(stableId)),
                         () -> consumer().groupMetadata())
                 : new KafkaAtLeastOnce(cluster, settings, applicationId, this::commit);
     }
@@ -121,41 +103,6 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
         }
     }
 
-    private Set<TaskId> tasks(Collection<TopicPartition> partitions) {
-        return partitions.stream()
-                .map(partition -> context.layout().reader(KafkaOffsets.fromKafka(partition)))
-                .filter(Objects::nonNull)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private SubscriptionUserData onJoining() {
-        isJoining = true;
-        joinId++;
-        return new SubscriptionUserData(
-                context.processId(), context.storedPositions(), context.server(), joinId, isRequestingShutdown);
-    }
-
-    private void onAssignment(AssignmentUserData userData) {
-        if (userData.requestsShutdown()) {
-            if (userData.joinId() == joinId) {
-                hasGroupShutDown = true;
-                notifyListener(GroupMember.Listener::onShutdownRequested);
-            } else {
-                // The request was meant for the previous run of this instance.
-                followUpMs = clock.millis();
-            }
-            return;
-        }
-        followUpMs = userData.hasFollowUpRebalance() ? clock.millis() + FOLLOW_UP_MS : Long.MAX_VALUE;
-        context.onRebalanced(userData.hosts());
-        notifyListener(target -> target.onStandbyTasks(userData.standby()));
-    }
-
-    @Override
-    public boolean canCommit() {
-        return !isJoining;
-    }
-
     @Override
     public void pause(boolean isOn) {
         if (isOn != isPaused) {
@@ -169,9 +116,57 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
         return isPaused || super.isPaused(partition);
     }
 
-    private void notifyListener(java.util.function.Consumer<GroupMember.Listener> notification) {
+    /** Keeps the consumer from reading new partitions before their tasks run. */
+    void hold(Collection<TopicPartition> partitions) {
+        Consumer<Object, Object> open = consumer();
+        // Without a position the consumer would look for a committed offset.
+        partitions.forEach(partition -> open.seek(partition, 0));
+        open.pause(partitions);
+    }
+
+    /** Reports those of the tasks as assigned that are new. */
+    void activate(Set<TaskId> tasks) {
+        Set<TaskId> added = new TreeSet<>(tasks);
+        added.removeAll(active);
+        active.addAll(added);
+        notifyListener(target -> target.onAssigned(added));
+    }
+
+    /** Commits and closes tasks, and stops reading all their partitions. */
+    void revoke(Set<TaskId> tasks) {
+        Set<TaskId> removed = new TreeSet<>(tasks);
+        removed.retainAll(active);
+        if (!removed.isEmpty()) {
+            notifyListener(target -> target.onRevoked(removed));
+            forget(removed);
+        }
+    }
+
+    /** Reports that the group has removed this member. */
+    void lose() {
+        notifyListener(GroupMember.Listener::onLost);
+        forget(Set.copyOf(active));
+    }
+
+    private void forget(Set<TaskId> tasks) {
+        active.removeAll(tasks);
+        tasks.forEach(task -> inputs(task).forEach(this::removePartition));
+    }
+
+    List<TopicPartition> inputs(TaskId task) {
+        return context.layout().inputs(task).stream().map(KafkaOffsets::toKafka).toList();
+    }
+
+    /** Reports the standby tasks. Those that this instance does not know yet are left out. */
+    void follow(Set<TaskId> standbys) {
+        Set<TaskId> known = new TreeSet<>(standbys);
+        known.retainAll(context.layout().stateful());
+        notifyListener(target -> target.onStandbyTasks(known));
+    }
+
+    void notifyListener(java.util.function.Consumer<GroupMember.Listener> notification) {
         GroupMember.Listener target = listener;
-        if (target == null || isLeaving || isRequestingShutdown || failure != null) {
+        if (target == null || failure != null) {
             return;
         }
         try {
@@ -183,30 +178,6 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
     }
 
     @Override
-    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-        isJoining = false;
-        Consumer<Object, Object> open = consumer();
-        // Without a position the consumer would look for a committed offset.
-        partitions.forEach(partition -> open.seek(partition, 0));
-        open.pause(partitions);
-        notifyListener(target -> target.onAssigned(tasks(partitions)));
-    }
-
-    @Override
-    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-        if (!partitions.isEmpty()) {
-            notifyListener(target -> target.onRevoked(tasks(partitions)));
-        }
-        partitions.forEach(this::removePartition);
-    }
-
-    @Override
-    public void onPartitionsLost(Collection<TopicPartition> partitions) {
-        notifyListener(GroupMember.Listener::onLost);
-        partitions.forEach(this::removePartition);
-    }
-
-    @Override
     void startReading(Consumer<Object, Object> open, Map<TopicPartition, Long> positions) {
         positions.forEach(open::seek);
         open.resume(positions.keySet().stream()
@@ -214,23 +185,8 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
                 .toList());
     }
 
-    /**
-     * Requests another rebalance if tasks are still moving between members.
-     *
-     * <p>A member that gives up tasks normally joins again, which assigns these tasks to others. If it restarts in the
-     * meantime, it gets its previous assignment without a rebalance, and the tasks stay unassigned. Therefore every
-     * member checks this.
-     */
-    private void followUp() {
-        if (clock.millis() >= followUpMs && !isJoining) {
-            followUpMs = clock.millis() + FOLLOW_UP_MS;
-            consumer().enforceRebalance("tasks are moving between members");
-        }
-    }
-
     @Override
     void afterPoll() {
-        followUp();
         RuntimeException thrown = failure;
         if (thrown != null) {
             failure = null;
@@ -240,19 +196,12 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
 
     @Override
     public void requestShutdown() {
-        isRequestingShutdown = true;
-        if (topics.isEmpty()) {
-            // The thread has failed before it could join.
-            topics = List.copyOf(context.layout().topics());
-        }
+        listener = null;
         Consumer<Object, Object> open = consumer();
         open.pause(open.assignment());
         long deadlineMs = clock.millis() + SHUTDOWN_TIMEOUT_MS;
-        while (!hasGroupShutDown && clock.millis() < deadlineMs) {
+        while (!announceShutdown() && clock.millis() < deadlineMs) {
             try {
-                if (!isJoining) {
-                    open.enforceRebalance("the application shuts down");
-                }
                 open.poll(SHUTDOWN_POLL);
             } catch (WakeupException e) {
                 log.trace("woken up");
@@ -260,26 +209,20 @@ final class KafkaMember extends KafkaSource implements GroupMember, ConsumerReba
         }
     }
 
+    /** Makes the next polls send the request for a shutdown. Returns true if the group knows of it already. */
+    abstract boolean announceShutdown();
+
     @Override
     public void leave() {
-        isLeaving = true;
-        consumer()
-                .close(CloseOptions.timeout(LEAVE_TIMEOUT)
-                        .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+        close(consumer(), GroupMembershipOperation.LEAVE_GROUP, LEAVE_TIMEOUT);
     }
 
-    /**
-     * Closes the consumer without leaving the group, so that a restarted application can continue within the session
-     * timeout.
-     */
-    @Override
-    void close(Consumer<Object, Object> open) {
-        if (isLeaving) {
-            // leave() has already closed it.
-            return;
+    /** Closes the consumer unless it is closed. */
+    void close(Consumer<Object, Object> open, GroupMembershipOperation operation, Duration timeout) {
+        listener = null;
+        if (!isClosed) {
+            isClosed = true;
+            open.close(CloseOptions.timeout(timeout).withGroupMembershipOperation(operation));
         }
-        isLeaving = true;
-        open.close(CloseOptions.timeout(Duration.ZERO)
-                .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
     }
 }

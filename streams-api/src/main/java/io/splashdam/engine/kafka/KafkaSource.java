@@ -3,6 +3,7 @@ package io.splashdam.engine.kafka;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.streams.errors.StreamsException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -208,6 +209,9 @@ class KafkaSource implements RecordSource {
                             + " they have stopped and their sessions have expired");
             // The next poll joins again.
             LockSupport.parkNanos(OTHER_MEMBERS_PAUSE_NS);
+        } catch (StreamsException e) {
+            // It comes from the tasks or their assignor, not from the consumer.
+            throw e;
         } catch (KafkaException e) {
             throw KafkaFailure.of(settings, "reading", e);
         }

@@ -5,6 +5,7 @@
  *   KafkaConsumer ─ records ─► KafkaSource ─ columns over the fetched bytes ─► tasks
  *   tasks ─► KafkaTransaction ─ send … sendOffsetsToTransaction ─ commitTransaction ─► cluster
  *                  └─ response lost: a new producer ends the transaction, the group's offsets show its result
+ *   ClassicMember, StreamsMember: sources whose partitions a group assigns
  *   Admin: topics, offsets, log end offsets
  * </pre>
  *

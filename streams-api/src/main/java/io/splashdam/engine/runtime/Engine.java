@@ -212,7 +212,8 @@ public final class Engine implements AutoCloseable {
                         partition,
                         opened,
                         taskRunner.nowMs(),
-                        () -> logClient.committedOffsets(config.applicationId()));
+                        () -> logClient.committedOffsets(config.applicationId()),
+                        () -> false);
             }
             taskRunner.build(part, partition, opened);
         } catch (RuntimeException e) {

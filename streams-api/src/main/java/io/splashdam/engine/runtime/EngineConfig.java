@@ -101,7 +101,7 @@ public record EngineConfig(
     }
 
     /** Returns {@code windowstore.changelog.additional.retention.ms}. */
-    long additionalWindowRetentionMs() {
+    public long additionalWindowRetentionMs() {
         return number(
                 StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG,
                 Duration.ofDays(1).toMillis());
@@ -118,7 +118,12 @@ public record EngineConfig(
 
     /** Returns the topic from which a store is restored. */
     public String changelogTopic(StoreSpec store) {
-        return Objects.requireNonNullElseGet(store.sourceTopic(), () -> changelogTopic(store.name()));
+        return changelogTopic(applicationId, store);
+    }
+
+    /** Returns the topic from which a store of the given application is restored. */
+    public static String changelogTopic(String applicationId, StoreSpec store) {
+        return Objects.requireNonNullElseGet(store.sourceTopic(), () -> changelogTopic(applicationId, store.name()));
     }
 
     /** Returns the name of the changelog of a store in the given application. */

@@ -4,6 +4,7 @@ import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupLayout {
     private final Map<TaskId, List<TopicPartition>> inputs = new TreeMap<>();
     private final Map<TopicPartition, TaskId> readers = new HashMap<>();
+    private final String applicationId;
     private final Set<TaskId> stateful = new TreeSet<>();
     private final Map<Integer, SubTopology> parts = new HashMap<>();
 
@@ -33,6 +36,7 @@ public final class GroupLayout {
      */
     public GroupLayout(
             ProcessorTopology topology, TaskPlan taskPlan, String applicationId, ToIntFunction<String> partitionCount) {
+        this.applicationId = applicationId;
         for (SubTopology part : topology.subTopologies()) {
             parts.put(part.id(), part);
             for (int partition = 0; partition < taskPlan.partitions().getOrDefault(part.id(), 0); partition++) {
@@ -45,7 +49,8 @@ public final class GroupLayout {
             for (SourceNode source : part.sources()) {
                 for (String topic : source.topics()) {
                     String inLog = Exchange.TOPIC.topic(topology, applicationId, topic);
-                    for (int partition = 0; partition < partitionCount.applyAsInt(inLog); partition++) {
+                    int count = partitionCount.applyAsInt(inLog);
+                    for (int partition = 0; partition < count; partition++) {
                         add(new TaskId(part.id(), partition), new TopicPartition(inLog, partition));
                     }
                 }
@@ -87,6 +92,28 @@ public final class GroupLayout {
         Set<String> topics = new HashSet<>();
         readers.keySet().forEach(input -> topics.add(input.topic()));
         return topics;
+    }
+
+    /** Returns the names of a task's stores. */
+    public Set<String> stores(TaskId task) {
+        return part(task).stores().stream().map(StoreSpec::name).collect(Collectors.toSet());
+    }
+
+    /** Returns the changelog partitions of a task. */
+    public List<TopicPartition> changelogs(TaskId task) {
+        return part(task).stores().stream()
+                .filter(StoreSpec::isLogged)
+                .map(store -> new TopicPartition(EngineConfig.changelogTopic(applicationId, store), task.partition()))
+                .toList();
+    }
+
+    /** Returns a hash of the input partitions. It is the same in all processes that know the same partitions. */
+    public int fingerprint() {
+        return readers.keySet().stream()
+                .map(input -> input.topic() + "-" + input.partition())
+                .sorted()
+                .toList()
+                .hashCode();
     }
 
     SubTopology part(TaskId task) {

@@ -46,11 +46,20 @@ public interface GroupMember extends RecordSource {
         /** Returns the id of the process. It stays the same after a restart with the same state directory. */
         String processId();
 
-        /** Returns the position of each task's stores on the disk of this process, as a sum of changelog offsets. */
+        /** Returns the position of each task's stores in this process, as a sum of changelog offsets. */
         Map<TaskId, Long> storedPositions();
 
-        /** Returns the number of standby copies of each stateful task. */
-        int standbyReplicas();
+        /** Returns the last known ends of the changelogs of open stores, as a sum of offsets for each task. */
+        Map<TaskId, Long> knownEnds();
+
+        /** Returns the settings of the group. */
+        GroupSettings settings();
+
+        /** Returns the topics of the sub-topologies. */
+        List<SubTopologyTopics> topics();
+
+        /** Requests a check whether the source topics have changed, and does not wait for it. */
+        void checkTopics();
 
         /**
          * Returns the {@code host:port} where the stores of this process can be queried. Empty if they cannot be
@@ -81,6 +90,9 @@ public interface GroupMember extends RecordSource {
      * Leaves the group, so that other members get the tasks of this one at once. Must be called before {@link #close}.
      */
     void leave();
+
+    /** Keeps the tasks reserved for a restart of this instance. Must be called before {@link #close}. */
+    default void remain() {}
 
     /**
      * Requests all members to stop, and waits for a limited time until the group knows it. The listener is not called

@@ -3,6 +3,7 @@ package io.splashdam.engine.runtime;
 import io.splashdam.streams.processor.TaskId;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     private final GroupLayout layout;
     private final StoreOpener opener;
     private final StateUpdater stateUpdater;
+    private final BooleanSupplier isOutdated;
     private final Set<TaskId> restoring = new HashSet<>();
     /** The tasks whose locks this thread must release. It includes those that have failed to start or to close. */
     private final Set<TaskId> locked = new HashSet<>();
@@ -43,6 +45,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
      * Creates the task set of a member that has no assignment yet.
      *
      * @param stateUpdater must not be started yet
+     * @param isOutdated implements {@link #isOutdated}
      */
     public GroupMemberTasks(
             String name,
@@ -50,7 +53,9 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             GroupMember member,
             GroupLayout layout,
             StoreOpener opener,
-            StateUpdater stateUpdater) {
+            StateUpdater stateUpdater,
+            BooleanSupplier isOutdated) {
+        this.isOutdated = isOutdated;
         this.name = name;
         this.engine = engine;
         this.member = member;
@@ -177,6 +182,16 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     @Override
     public void pause(boolean isOn) {
         member.pause(isOn);
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return isOutdated.getAsBoolean();
+    }
+
+    @Override
+    public void remain() {
+        member.remain();
     }
 
     @Override

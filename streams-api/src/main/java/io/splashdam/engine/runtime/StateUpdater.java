@@ -353,7 +353,13 @@ public final class StateUpdater implements AutoCloseable {
         long beginMs = clock.millis();
         long replayed = 0;
         if (stores != null) {
-            replayed = taskStores.restore(part, task.partition(), stores, clock.millis(), () -> committed);
+            try {
+                replayed = taskStores.restore(
+                        part, task.partition(), stores, clock.millis(), () -> committed, () -> !isToRun(task));
+            } catch (SuspendableRestore.Suspended e) {
+                opener.onRestoreSuspended(task, e.store, e.records);
+                return;
+            }
             if (committed.isEmpty()) {
                 startOffsets.checkCommitted(layout.topics(), part, stores);
             }
@@ -415,9 +421,22 @@ public final class StateUpdater implements AutoCloseable {
                 return;
             }
         }
-        ChangelogRestore.Outcome outcome =
-                ChangelogRestore.run(stores, store, reader, clock.millis(), RestoreProgress.NONE);
-        opener.onStandbyUpdated(task, store, outcome);
+        RestoreProgress progress =
+                new SuspendableRestore(store, opener.onStandbyUpdate(task, store), () -> !isToFollowNow(task));
+        try {
+            opener.onStandbyUpdated(task, store, ChangelogRestore.run(stores, store, reader, clock.millis(), progress));
+        } catch (SuspendableRestore.Suspended e) {
+            log.debug("{}: the update of standby {} is suspended", thread.getName(), task);
+        }
+    }
+
+    private synchronized boolean isToRun(TaskId task) {
+        return !isClosing && activeTasks.contains(task);
+    }
+
+    /** A long update of a standby must not delay tasks that are to run. */
+    private synchronized boolean isToFollowNow(TaskId task) {
+        return !isClosing && activeTasks.isEmpty() && standbys.contains(task);
     }
 
     @Override

@@ -43,6 +43,14 @@ public interface StoreOpener {
     /** Called when a store has been restored from its changelog. */
     default void onRestored(TaskId task, String store, ChangelogRestore.Outcome outcome) {}
 
+    /** Called when the restoration of a store ends early, after this number of records. */
+    default void onRestoreSuspended(TaskId task, String store, long records) {}
+
+    /** Called before the store of a standby task is updated. The returned object is notified of the progress. */
+    default RestoreProgress onStandbyUpdate(TaskId task, String store) {
+        return RestoreProgress.NONE;
+    }
+
     /** Called when the store of a standby task has applied the latest changes of its changelog. */
     default void onStandbyUpdated(TaskId task, String store, ChangelogRestore.Outcome outcome) {}
 

@@ -6,6 +6,8 @@ import io.splashdam.engine.metrics.ThreadState;
 import io.splashdam.state.DamagedStateException;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.errors.InvalidStateStoreException;
+import io.splashdam.streams.errors.StateStoreMigratedException;
+import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.List;
@@ -168,8 +170,8 @@ public final class StreamThread {
     }
 
     /**
-     * Runs until the thread is closed. Returns false if a commit has failed, so that all records since the previous
-     * commit have to be processed again.
+     * Runs until the thread is closed. Returns false if the work has to begin again at the last commit, because a
+     * commit has failed or the source topics have changed.
      */
     private boolean runUntilClosed() {
         try {
@@ -179,7 +181,13 @@ public final class StreamThread {
             tasks.start();
             loop();
             commit();
-            if (!isKeepingMembership) {
+            if (!isClosing) {
+                log.info("{}: the source topics have changed; the tasks are created again", thread.getName());
+                return false;
+            }
+            if (isKeepingMembership) {
+                tasks.remain();
+            } else {
                 tasks.leave();
             }
             return true;
@@ -246,7 +254,7 @@ public final class StreamThread {
 
     private void loop() {
         CommitSchedule times = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
-        while (!isClosing) {
+        while (!isClosing && !(tasks.isOutdated() && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
             logDroppedRecords();
@@ -457,14 +465,16 @@ public final class StreamThread {
         Function<Engine, R> request = current -> {
             KeyValueStore part = hasEnded ? null : current.store(store, partition);
             if (part == null || !part.isOpen()) {
-                throw new InvalidStateStoreException(gone.get());
+                throw hasEnded
+                        ? new StateStoreNotAvailableException(gone.get())
+                        : new StateStoreMigratedException(gone.get());
             }
             return query.apply(part);
         };
         try {
             return EngineRequests.await(query(request, isCommitted), name());
         } catch (IllegalStateException e) {
-            throw hasEnded ? new InvalidStateStoreException(gone.get(), e) : e;
+            throw hasEnded ? new StateStoreNotAvailableException(gone.get(), e) : e;
         }
     }
 

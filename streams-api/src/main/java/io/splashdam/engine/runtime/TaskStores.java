@@ -15,6 +15,7 @@ import io.splashdam.streams.processor.TaskId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -118,18 +119,21 @@ final class TaskStores {
      * Replays the changelogs of all stores up to their ends. Returns the number of replayed changes.
      *
      * @param committed returns the offsets from which the task will read
+     * @throws SuspendableRestore.Suspended if {@code shouldSuspend} has returned true
      */
     long restore(
             SubTopology part,
             int partition,
             StateStores opened,
             long nowMs,
-            Supplier<Map<TopicPartition, Long>> committed) {
+            Supplier<Map<TopicPartition, Long>> committed,
+            BooleanSupplier shouldSuspend) {
         TaskId task = new TaskId(part.id(), partition);
         long replayed = 0;
         for (String store : logged(part)) {
             try (ChangelogReader changelog = reader(opened.store(store).spec(), partition, committed)) {
-                RestoreProgress progress = opener.onRestoreStart(task, store);
+                RestoreProgress progress =
+                        new SuspendableRestore(store, opener.onRestoreStart(task, store), shouldSuspend);
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
                 opener.onRestored(task, store, outcome);
                 replayed += outcome.records();

@@ -31,6 +31,15 @@ public interface ThreadTasks {
         return true;
     }
 
+    /**
+     * Returns true if the source topics have changed, so that the work has to be replaced after a commit.
+     *
+     * @throws StartFailure if the topology cannot run on the present topics
+     */
+    default boolean isOutdated() {
+        return false;
+    }
+
     /** Pauses or resumes reading. Records that have already been read wait for a commit. */
     default void pause(boolean isOn) {}
 
@@ -49,6 +58,9 @@ public interface ThreadTasks {
 
     /** Leaves the group, so that other members get the tasks at once. */
     default void leave() {}
+
+    /** Keeps the tasks reserved for a restart of this instance. Called instead of {@link #leave}. */
+    default void remain() {}
 
     /** Requests all members of the group to stop, and waits for a limited time until the group knows it. */
     default void requestShutdown() {}

@@ -25,4 +25,9 @@ public interface StateRestoreListener {
 
     /** Called after a partition of a store has been restored. */
     default void onRestoreEnd(TopicPartition changelog, String store, long totalRestored) {}
+
+    /**
+     * Called instead of {@link #onRestoreEnd} if the task has moved to another thread, or the application stops.
+     */
+    default void onRestoreSuspended(TopicPartition changelog, String store, long totalRestored) {}
 }

@@ -96,7 +96,8 @@ class LostMemberTest {
                 member,
                 layout,
                 opener,
-                new StateUpdater(APP, topology, taskPlan, config, log, opener, layout, 1, InstantSource.system()));
+                new StateUpdater(APP, topology, taskPlan, config, log, opener, layout, 1, InstantSource.system()),
+                () -> false);
     }
 
     /** Others may have done meanwhile what it has not committed. */

@@ -1,4 +1,4 @@
-package io.splashdam.engine.runtime;
+package io.splashdam.engine.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,14 +46,15 @@ class TaskAssignmentTest {
                     ids.add("m" + random.nextInt(8));
                 }
                 owned.keySet().retainAll(ids);
-                List<TaskAssignment.Member> members = new ArrayList<>();
-                ids.forEach(id -> members.add(
-                        new TaskAssignment.Member(id, "p-" + id, owned.getOrDefault(id, Set.of()), Map.of())));
+                List<Candidate> members = new ArrayList<>();
+                ids.forEach(
+                        id -> members.add(new Candidate(id, "p-" + id, owned.getOrDefault(id, Set.of()), Map.of())));
                 int standbys = random.nextInt(3);
-                Map<String, TaskAssignment.Share> shares = TaskAssignment.of(tasks, stateful, members, standbys);
+                Map<String, TaskAssignment.Share> shares =
+                        TaskAssignment.of(tasks, stateful, members, standbys, List.of());
                 check("seed " + seed + ", step " + step, shares, members, standbys);
                 Map<String, TaskAssignment.Share> again =
-                        TaskAssignment.of(tasks, stateful, owning(members, shares), standbys);
+                        TaskAssignment.of(tasks, stateful, owning(members, shares), standbys, List.of());
                 assertThat(active(again))
                         .as("seed %d: no task moves without need", seed)
                         .isEqualTo(active(shares));
@@ -63,10 +64,9 @@ class TaskAssignmentTest {
         }
     }
 
-    private static List<TaskAssignment.Member> owning(
-            List<TaskAssignment.Member> members, Map<String, TaskAssignment.Share> shares) {
+    private static List<Candidate> owning(List<Candidate> members, Map<String, TaskAssignment.Share> shares) {
         return members.stream()
-                .map(member -> new TaskAssignment.Member(
+                .map(member -> new Candidate(
                         member.id(), member.process(), shares.get(member.id()).active(), Map.of()))
                 .toList();
     }
@@ -77,8 +77,7 @@ class TaskAssignmentTest {
         return active;
     }
 
-    private void check(
-            String run, Map<String, TaskAssignment.Share> shares, List<TaskAssignment.Member> members, int standbys) {
+    private void check(String run, Map<String, TaskAssignment.Share> shares, List<Candidate> members, int standbys) {
         List<TaskId> all = shares.values().stream()
                 .flatMap(share -> share.active().stream())
                 .toList();
@@ -109,9 +108,10 @@ class TaskAssignmentTest {
                 tasks,
                 stateful,
                 List.of(
-                        new TaskAssignment.Member("a", "p", Set.of(), Map.of(first, 10L, second, 99L)),
-                        new TaskAssignment.Member("b", "q", Set.of(), Map.of(first, 80L, second, 20L))),
-                0);
+                        new Candidate("a", "p", Set.of(), Map.of(first, 10L, second, 99L)),
+                        new Candidate("b", "q", Set.of(), Map.of(first, 80L, second, 20L))),
+                0,
+                List.of());
         assertThat(shares.get("a").active()).contains(second).hasSize(2);
         assertThat(shares.get("b").active()).contains(first).hasSize(2);
     }

@@ -1,4 +1,4 @@
-package io.splashdam.engine.runtime;
+package io.splashdam.engine.assignment;
 
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
@@ -19,37 +19,28 @@ import org.jspecify.annotations.Nullable;
  *   tasks with stores, then all others:   1. stay with their owner, up to a fair share
  *                                         2. go to the member that has most of their state, within its share
  *                                         3. go to the member with the fewest tasks
- *   standby tasks:                        go to other processes than the active task
+ *   standby tasks:                        go to other processes than the active task, with other client tags
  * </pre>
  */
 public final class TaskAssignment {
     private final Map<String, MemberLoad> loads = new TreeMap<>();
     private final Set<TaskId> stateful;
 
-    /**
-     * Describes a member as the group knows it.
-     *
-     * @param process the id of the process; members of the same process share a disk
-     * @param owned the tasks that the member has now
-     * @param stored the position of each task's stores on the disk of its process
-     */
-    public record Member(String id, String process, Set<TaskId> owned, Map<TaskId, Long> stored) {}
-
     /** Holds the tasks that are assigned to a member. */
     public record Share(Set<TaskId> active, Set<TaskId> standby) {}
 
     private static final class MemberLoad {
-        final Member member;
+        final Candidate member;
         final Set<TaskId> active = new TreeSet<>();
         final Set<TaskId> standby = new TreeSet<>();
         int statefulCount;
 
-        MemberLoad(Member member) {
+        MemberLoad(Candidate member) {
             this.member = member;
         }
     }
 
-    private TaskAssignment(Collection<Member> members, Set<TaskId> stateful) {
+    private TaskAssignment(Collection<Candidate> members, Set<TaskId> stateful) {
         members.forEach(member -> loads.put(member.id(), new MemberLoad(member)));
         this.stateful = stateful;
     }
@@ -60,9 +51,14 @@ public final class TaskAssignment {
      *
      * @param stateful those of the tasks that have stores
      * @param standbys the number of standby copies of each stateful task
+     * @param tagKeys the client tags in which the copies of a task should differ
      */
     public static Map<String, Share> of(
-            Collection<TaskId> tasks, Set<TaskId> stateful, Collection<Member> members, int standbys) {
+            Collection<TaskId> tasks,
+            Set<TaskId> stateful,
+            Collection<Candidate> members,
+            int standbys,
+            List<String> tagKeys) {
         TaskAssignment assignment = new TaskAssignment(members, stateful);
         Set<TaskId> ordered = new TreeSet<>(tasks);
         List<TaskId> first = ordered.stream().filter(stateful::contains).toList();
@@ -70,7 +66,7 @@ public final class TaskAssignment {
                 ordered.stream().filter(task -> !stateful.contains(task)).toList();
         assignment.distribute(first, first.size(), memberLoad -> memberLoad.statefulCount);
         assignment.distribute(rest, ordered.size(), memberLoad -> memberLoad.active.size());
-        assignment.distributeStandbys(first, standbys);
+        assignment.distributeStandbys(first, standbys, tagKeys);
         Map<String, Share> shares = new HashMap<>();
         assignment.loads.forEach((id, memberLoad) -> shares.put(id, new Share(memberLoad.active, memberLoad.standby)));
         return shares;
@@ -110,6 +106,8 @@ public final class TaskAssignment {
         return loads.values().stream()
                 .filter(memberLoad -> load.apply(memberLoad) <= most)
                 .min(Comparator.comparingLong((MemberLoad memberLoad) -> -stored(memberLoad, task))
+                        .thenComparing(
+                                memberLoad -> !memberLoad.member.standby().contains(task))
                         .thenComparingInt(load::apply)
                         .thenComparingInt(memberLoad -> memberLoad.active.size())
                         .thenComparing(memberLoad -> memberLoad.member.id()))
@@ -125,17 +123,25 @@ public final class TaskAssignment {
         memberLoad.statefulCount += stateful.contains(task) ? 1 : 0;
     }
 
-    private void distributeStandbys(List<TaskId> tasks, int standbys) {
+    private void distributeStandbys(List<TaskId> tasks, int standbys, List<String> tagKeys) {
         for (TaskId task : tasks) {
             Set<String> taken = new TreeSet<>();
             loads.values().stream()
                     .filter(memberLoad -> memberLoad.active.contains(task))
                     .forEach(memberLoad -> taken.add(memberLoad.member.process()));
             for (int i = 0; i < standbys; i++) {
+                List<Map<String, String>> tags = loads.values().stream()
+                        .filter(memberLoad -> taken.contains(memberLoad.member.process()))
+                        .map(memberLoad -> memberLoad.member.tags())
+                        .toList();
                 loads.values().stream()
                         .filter(memberLoad -> !taken.contains(memberLoad.member.process()))
-                        .min(Comparator.comparingInt((MemberLoad memberLoad) -> memberLoad.standby.size())
+                        .min(Comparator.comparingInt((MemberLoad memberLoad) ->
+                                        -ClientTags.newValues(tagKeys, memberLoad.member.tags(), tags))
+                                .thenComparingInt(memberLoad -> memberLoad.standby.size())
                                 .thenComparingLong(memberLoad -> -stored(memberLoad, task))
+                                .thenComparing(memberLoad ->
+                                        !memberLoad.member.standby().contains(task))
                                 .thenComparing(memberLoad -> memberLoad.member.id()))
                         .ifPresent(memberLoad -> {
                             memberLoad.standby.add(task);

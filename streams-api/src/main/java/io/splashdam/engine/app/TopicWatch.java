@@ -1,0 +1,159 @@
+package io.splashdam.engine.app;
+
+import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.engine.runtime.GroupLayout;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.runtime.TaskPlan;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.streams.AppConfig;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks regularly whether the source topics have changed: a topic has new partitions, has been deleted, or is new and
+ * matches a pattern. It then plans the tasks again.
+ *
+ * <p>Thread-safe. The checks run on a thread of their own, so that they do not delay records.
+ */
+final class TopicWatch implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(TopicWatch.class);
+
+    /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
+    private static final long SHORT_INTERVAL_MS = 500;
+
+    private final AppConfig config;
+    private final LogClient logClient;
+    private final long intervalMs;
+    private final Consumer<Plan> onChange;
+    private final Thread thread;
+    private volatile Plan plan;
+    private volatile @Nullable StartFailure failure;
+    private volatile boolean isRequested;
+    private volatile boolean isClosed;
+
+    /** Holds the tasks for the source topics of one moment. */
+    record Plan(
+            ProcessorTopology topology, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {}
+
+    /**
+     * Plans the tasks and creates the repartition topics. The checks begin with {@link #start}.
+     *
+     * @throws StartFailure if a topic is missing
+     */
+    TopicWatch(
+            ProcessorTopology topology,
+            AppConfig config,
+            LogClient logClient,
+            long intervalMs,
+            Consumer<Plan> onChange) {
+        this.config = config;
+        this.logClient = logClient;
+        this.intervalMs = intervalMs;
+        this.onChange = onChange;
+        this.plan = plan(topology, sourcePartitions(topology));
+        this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Returns the latest plan that was valid. */
+    Plan plan() {
+        return plan;
+    }
+
+    /** Throws an exception while the topology cannot run on the present topics. */
+    void throwIfInvalid() {
+        StartFailure present = failure;
+        if (present != null) {
+            throw new StartFailure(present.kind(), String.valueOf(present.getMessage()));
+        }
+    }
+
+    /** Requests a check soon, without waiting for it. */
+    void request() {
+        isRequested = true;
+    }
+
+    private void run() {
+        long stepMs = Math.min(intervalMs, SHORT_INTERVAL_MS);
+        long waitedMs = 0;
+        try {
+            while (!isClosed) {
+                Thread.sleep(stepMs);
+                waitedMs += stepMs;
+                if (waitedMs >= intervalMs || isRequested || failure != null) {
+                    waitedMs = 0;
+                    isRequested = false;
+                    check();
+                }
+            }
+        } catch (InterruptedException e) {
+            log.trace("closed");
+        }
+    }
+
+    private void check() {
+        try {
+            ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
+            Map<String, Integer> partitions = sourcePartitions(topology);
+            if (!partitions.equals(plan.sourcePartitions())) {
+                plan = plan(topology, partitions);
+                log.info(
+                        "Application {}: the source topics now have these partitions: {}",
+                        config.applicationId(),
+                        partitions);
+                onChange.accept(plan);
+            }
+            failure = null;
+        } catch (StartFailure e) {
+            failure = e;
+        } catch (RuntimeException e) {
+            if (!isClosed) {
+                log.warn("Application {}: cannot check the source topics: {}", config.applicationId(), e.getMessage());
+            }
+        }
+    }
+
+    private Map<String, Integer> sourcePartitions(ProcessorTopology topology) {
+        Map<String, Integer> partitions = new TreeMap<>();
+        topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> !topology.isRepartition(topic))
+                .forEach(topic -> partitions.put(topic, logClient.partitionCount(topic)));
+        return partitions;
+    }
+
+    private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions) {
+        Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
+        ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
+        TaskPlan tasks = TaskPlan.of(topology, count, Exchange.TOPIC);
+        new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).create(tasks);
+        tasks.repartitionPartitionCounts()
+                .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
+        return new Plan(
+                topology, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
+    }
+
+    /** Ends the checks, and waits for the thread so that it does not use the log client afterwards. */
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
