@@ -18,6 +18,7 @@ import io.splashdam.engine.stores.TableFormats;
 import io.splashdam.engine.task.DefaultSerdes;
 import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.testing.MemoryLog;
+import io.splashdam.engine.testing.PatternSources;
 import io.splashdam.engine.testing.StoredRecord;
 import io.splashdam.engine.testing.TemporaryStores;
 import io.splashdam.engine.testing.UnprocessedRecords;
@@ -103,6 +104,7 @@ public class TopologyTestDriver implements Closeable {
     private final DefaultSerdes serdes;
     private final UnprocessedRecords unprocessed = new UnprocessedRecords();
     private final TemporaryStores stores = new InMemory();
+    private final PatternSources patterns = new PatternSources();
     private long nowMs;
 
     /** Creates a driver whose wall clock starts at 0, or at the current time in {@code kafka-streams-test-utils}. */
@@ -212,7 +214,7 @@ public class TopologyTestDriver implements Closeable {
                 Artifact.IS_RELOCATED && WatermarkedSubTopologies.of(topology).isEmpty();
         ProcessorTopology formatted =
                 TableFormats.apply(topology, config.serdes().appConfigs());
-        this.topology = isOneTask ? formatted.merged() : formatted;
+        this.topology = isOneTask ? patterns.replacePatterns(formatted.merged()) : formatted;
         this.config = isOneTask ? config.withExchange(Exchange.TOPIC) : config;
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
@@ -226,7 +228,7 @@ public class TopologyTestDriver implements Closeable {
         this.globals =
                 new GlobalStores(config.applicationId(), formatted, serdes, ofGlobals, config.metrics(), log, stores);
         globals.open(nowMs);
-        if (FoundSources.patterns(topology).isEmpty()) {
+        if (FoundSources.patterns(this.topology).isEmpty()) {
             begin();
         }
     }
@@ -257,8 +259,8 @@ public class TopologyTestDriver implements Closeable {
     }
 
     /**
-     * Returns an input topic whose time begins at that of the wall clock. Topics for a pattern must be created before
-     * the first record. Writing to a topic that the topology does not read throws an {@link IllegalArgumentException}.
+     * Returns an input topic whose time begins at that of the wall clock. In {@code splashdam-streams-api}, topics for a
+     * pattern must be created before the first record. Writing to a topic that the topology does not read throws an {@link IllegalArgumentException}.
      */
     public <K, V> TestInputTopic<K, V> createInputTopic(
             String topic, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
@@ -337,52 +339,59 @@ public class TopologyTestDriver implements Closeable {
     }
 
     /**
-     * Returns a store, whose values have no timestamps. The next record sees what the test writes to it.
-     *
-     * @throws IllegalArgumentException if there is no such store
+     * Returns a store, whose values have no timestamps. The next record sees what the test writes to it. This method
+     * and those for each kind of store return null if no task has such a store.
      */
-    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
+    @SuppressWarnings("TypeParameterUnusedInFormals") // The caller names the kind of store.
     public <S extends StateStore> S getStateStore(String name) {
-        return (S) view(name, StoreViews::plain);
+        return ofKind(StateStore.class, name, StoreViews::plain);
     }
 
-    /** Returns all stores by name. */
+    // The caller names the types of the store. The result is not annotated, because few tests expect null.
+    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"})
+    private <S> S ofKind(Class<?> kind, String name, View view) {
+        begin();
+        boolean exists = globals.store(name) != null
+                || engines.stream().anyMatch(engine -> !engine.store(name).isEmpty());
+        StateStore store = exists ? view(name, view) : null;
+        return kind.isInstance(store) ? (S) store : null;
+    }
+
+    /** Returns all stores by name. Their values have timestamps if the stores keep them. */
     public Map<String, StateStore> getAllStateStores() {
         Map<String, StateStore> all = new TreeMap<>();
-        topology.storeNames().forEach(name -> all.put(name, view(name, StoreViews::of)));
+        topology.storeNames().forEach(name -> all.put(name, ofKind(StateStore.class, name, StoreViews::of)));
         return all;
     }
 
     /** Returns a key-value store. */
     public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
-        return getStateStore(name);
+        return ofKind(KeyValueStore.class, name, StoreViews::plain);
     }
 
     /** Returns a key-value store with the timestamps of its values. */
-    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
     public <K, V> KeyValueStore<K, ValueAndTimestamp<V>> getTimestampedKeyValueStore(String name) {
-        return (TimestampedKeyValueStore<K, V>) view(name, StoreViews::timestamped);
+        return ofKind(TimestampedKeyValueStore.class, name, StoreViews::timestamped);
     }
 
     /** Returns a versioned store. */
     public <K, V> VersionedKeyValueStore<K, V> getVersionedKeyValueStore(String name) {
-        return getStateStore(name);
+        return ofKind(VersionedKeyValueStore.class, name, StoreViews::plain);
     }
 
     /** Returns a window store. */
     public <K, V> WindowStore<K, V> getWindowStore(String name) {
-        return getStateStore(name);
+        return ofKind(WindowStore.class, name, StoreViews::plain);
     }
 
     /** Returns a window store with the timestamps of its values. */
-    @SuppressWarnings("unchecked") // the caller names the kind of store that the topology has
     public <K, V> WindowStore<K, ValueAndTimestamp<V>> getTimestampedWindowStore(String name) {
-        return (TimestampedWindowStore<K, V>) view(name, StoreViews::timestamped);
+        return ofKind(TimestampedWindowStore.class, name, StoreViews::timestamped);
     }
 
     /** Returns a session store. */
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
-        return getStateStore(name);
+        return ofKind(SessionStore.class, name, StoreViews::plain);
     }
 
     /** Returns a key-value store with headers, or null if the store is of another kind. */
@@ -447,7 +456,7 @@ public class TopologyTestDriver implements Closeable {
 
     void pipe(String topic, StoredRecord record) {
         begin();
-        if (!readers.containsKey(topic) && !globals.reads(topic)) {
+        if (!isRead(topic) && !globals.reads(topic)) {
             throw new IllegalArgumentException("Unknown topic: " + topic);
         }
         List<StoredRecord> records = log.records(new TopicPartition(topic, 0));
@@ -457,8 +466,20 @@ public class TopologyTestDriver implements Closeable {
         processAll();
     }
 
+    /** Returns true if a task reads a topic. A topic that matches a pattern is added to the task first. */
+    private boolean isRead(String topic) {
+        boolean isInternal = topic.startsWith(config.applicationId() + "-") && topic.endsWith("-changelog");
+        String placeholder = readers.containsKey(topic) || isInternal ? null : patterns.placeholderOf(topic);
+        if (placeholder != null) {
+            Engine engine = Objects.requireNonNull(readers.get(placeholder));
+            engine.addInput(new TopicPartition(placeholder, 0), topic);
+            readers.put(topic, engine);
+        }
+        return readers.containsKey(topic);
+    }
+
     private void onWritten(UnprocessedRecords.Entry entry) {
-        if (readers.containsKey(entry.topic())) {
+        if (isRead(entry.topic())) {
             unprocessed.add(entry);
         }
     }

@@ -45,7 +45,7 @@ class RandomTopologiesTest {
             for (long seed = first; seed < first + Integer.getInteger("random.seeds", defaultCount); seed++) {
                 List<String> expected = RandomProgram.transcript(seed, state.toString());
                 var found = (List<String>) Library.invoke(loader, ours, seed, state.toString());
-                if (!found.equals(expected)) {
+                if (!found.equals(expected) && !expected.contains(RandomProgram.OPTIMIZER_FAILED)) {
                     fail(report(seed, expected, found));
                 }
             }

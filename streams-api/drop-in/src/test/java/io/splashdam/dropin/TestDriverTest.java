@@ -3,6 +3,7 @@ package io.splashdam.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.example.dropin.DriverDetails;
 import org.example.dropin.DriverPrograms;
 import org.example.dropin.MetricPrograms;
 import org.junit.jupiter.api.Test;
@@ -26,5 +27,14 @@ class TestDriverTest {
 
         assertThat((List<?>) expected).isNotEmpty();
         assertThat(Library.SPLASHDAM.call(DriverPrograms.class, method)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topicsOfAPattern", "ownInput", "whatIsMissing", "descriptions"})
+    void behavesLikeTheDriverOfKafkaStreams(String method) throws Exception {
+        Object expected = DriverDetails.class.getMethod(method).invoke(null);
+
+        assertThat((List<?>) expected).hasSizeGreaterThan(2);
+        assertThat(Library.SPLASHDAM.call(DriverDetails.class, method)).isEqualTo(expected);
     }
 }

@@ -25,7 +25,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 public final class DriverPrograms {
     private DriverPrograms() {}
 
-    private static TopologyTestDriver driver(StreamsBuilder builder) {
+    static TopologyTestDriver driver(StreamsBuilder builder) {
         Properties settings = new Properties();
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "app");
         settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
@@ -36,11 +36,11 @@ public final class DriverPrograms {
         return new TopologyTestDriver(builder.build(), settings, Instant.EPOCH);
     }
 
-    private static TestInputTopic<String, String> input(TopologyTestDriver driver, String topic) {
+    static TestInputTopic<String, String> input(TopologyTestDriver driver, String topic) {
         return driver.createInputTopic(topic, new StringSerializer(), new StringSerializer());
     }
 
-    private static List<String> output(TopologyTestDriver driver) {
+    static List<String> output(TopologyTestDriver driver) {
         return driver
                 .createOutputTopic("out", new StringDeserializer(), new StringDeserializer())
                 .readRecordsToList()

@@ -182,6 +182,14 @@ public final class Engine implements AutoCloseable {
         }
     }
 
+    /**
+     * Lets the source that reads a partition read the same partition of another topic. The caller has to order the
+     * records of that task from now on, as a test driver does.
+     */
+    public void addInput(TopicPartition known, String topic) {
+        taskRunner.addInput(known, topic);
+    }
+
     private void runByIds() {
         run(taskRunner.tasks().stream().sorted(Comparator.comparing(Task::id)).toList());
     }

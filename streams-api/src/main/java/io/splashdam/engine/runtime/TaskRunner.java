@@ -194,6 +194,14 @@ final class TaskRunner {
         return metadata;
     }
 
+    /** See {@link Engine#addInput}. */
+    void addInput(TopicPartition known, String topic) {
+        Task task = Objects.requireNonNull(readers.get(known)).task();
+        task.addTopic(known.topic(), topic);
+        readers.put(new TopicPartition(topic, known.partition()), new Reader(task, topic));
+        orders.remove(task.id());
+    }
+
     private String logTopic(String topic) {
         return config.exchange().topic(topology, config.applicationId(), topic);
     }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,10 @@ public final class Task implements AutoCloseable {
 
     private final TaskId id;
     private final Map<String, TaskSource> sources;
+
+    /** Creates a source for a topic (the second argument) at the node that reads another one. */
+    private final BiFunction<String, String, TaskSource> sourceLike;
+
     private final Map<String, Operator> operators;
     private final List<Map<String, Operator>> stages = new ArrayList<>();
     private final List<DeferringOperator> deferring;
@@ -49,6 +54,7 @@ public final class Task implements AutoCloseable {
     Task(
             TaskId id,
             Map<String, TaskSource> sources,
+            BiFunction<String, String, TaskSource> sourceLike,
             Map<String, Integer> stageOf,
             Map<String, Operator> operators,
             @Nullable StateStores stores,
@@ -58,6 +64,7 @@ public final class Task implements AutoCloseable {
         this.id = id;
         this.position = new TaskPosition(id.partition());
         this.sources = sources;
+        this.sourceLike = sourceLike;
         this.operators = operators;
         operators.forEach((name, operator) -> {
             int stage = stageOf.getOrDefault(name, 0);
@@ -168,6 +175,11 @@ public final class Task implements AutoCloseable {
     /** Returns the metadata for the offset of a topic. Called after the task has been flushed. */
     public CommitMetadata commitMetadata(String topic) {
         return new CommitMetadata(source(topic).partitionTimeMs(), taskProgress.emittedMs());
+    }
+
+    /** Lets the source node that reads {@code known} read another topic as well. */
+    public void addTopic(String known, String topic) {
+        sources.put(topic, sourceLike.apply(known, topic));
     }
 
     /** Returns the input for records of a topic. */

@@ -186,6 +186,7 @@ public final class TaskBuilder {
         Task task = new Task(
                 new TaskId(part.id(), partition),
                 sources,
+                this::sourceLike,
                 // Records that go through repartition topics belong to a later commit, so that one stage is enough.
                 environment.localPartitions() == null ? Map.of() : FlushStages.of(topology),
                 operators,
@@ -223,6 +224,14 @@ public final class TaskBuilder {
                 && processor.operator() instanceof OperatorFactory factory
                 && factory.runsUserCode();
         topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, isGuarded));
+    }
+
+    private TaskSource sourceLike(String known, String topic) {
+        return part.sources().stream()
+                .filter(source -> source.topics().contains(known))
+                .map(source -> source(source, topic))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Expected a source of " + known + ", but found none"));
     }
 
     private TaskSource source(SourceNode source, String topic) {

@@ -32,9 +32,8 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
     Map<String, Runnable> all() {
         Map<String, Runnable> steps = new TreeMap<>();
         steps.put("aggregate", this::aggregate);
-        steps.put("time windows", () -> aggregate(grouped().windowedBy(timeWindows()), true));
-        // Kafka Streams throws a NullPointerException after the aggregator of a sliding window has returned null.
-        steps.put("sliding windows", () -> aggregate(grouped().windowedBy(slidingWindows()), false));
+        steps.put("time windows", () -> aggregate(grouped().windowedBy(timeWindows()), false));
+        steps.put("sliding windows", () -> aggregate(grouped().windowedBy(slidingWindows()), true));
         steps.put("session windows", () -> aggregate(grouped().windowedBy(sessionWindows())));
         steps.put("cogroup", this::cogroup);
         return steps;
@@ -67,15 +66,18 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
         } while (choices.option(4, "again"));
     }
 
-    private void aggregate(TimeWindowedKStream<String, String> all, boolean mayDelete) {
+    // Kafka Streams throws a NullPointerException after the aggregator of a sliding window has returned null.
+    private void aggregate(TimeWindowedKStream<String, String> all, boolean isSliding) {
         boolean isOnClose = choices.option(4, "on close");
         TimeWindowedKStream<String, String> windowed = isOnClose ? all.emitStrategy(EmitStrategy.onWindowClose()) : all;
         if (choices.option(3, "count")) {
-            addWindows(parts.asText(windowed.count(parts.forCounts(windowStore(isOnClose)))));
+            addWindows(parts.asText(windowed.count(parts.forCounts(windowStore(isOnClose)))), isSliding);
         } else if (choices.option(2, "reduce")) {
-            addWindows(windowed.reduce(reducer(mayDelete), windowStore(isOnClose)));
+            addWindows(windowed.reduce(reducer(!isSliding), windowStore(isOnClose)), isSliding);
         } else {
-            addWindows(windowed.aggregate(() -> "0", functions.aggregator("+", mayDelete), windowStore(isOnClose)));
+            addWindows(
+                    windowed.aggregate(() -> "0", functions.aggregator("+", !isSliding), windowStore(isOnClose)),
+                    isSliding);
         }
     }
 
@@ -99,7 +101,7 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
         cogroup = cogroup.cogroup(grouped(), functions.aggregator("*", !isSliding));
         switch (kind) {
             case 0 -> addWindows(cogroup.windowedBy(timeWindows()).aggregate(() -> "0", windowStore(true)));
-            case 1 -> addWindows(cogroup.windowedBy(slidingWindows()).aggregate(() -> "0", windowStore(true)));
+            case 1 -> addWindows(cogroup.windowedBy(slidingWindows()).aggregate(() -> "0", windowStore(true)), true);
             case 2 -> addWindows(cogroup.windowedBy(sessionWindows()).aggregate(() -> "0", MERGER, windowStore(true)));
             case 3 -> parts.add(cogroup.aggregate(() -> "0", parts.named(), parts.keyValueStore()));
             default -> parts.add(cogroup.aggregate(() -> "0", parts.keyValueStore()));
@@ -141,8 +143,14 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
     }
 
     private void addWindows(KTable<Windowed<String>, String> windows) {
+        addWindows(windows, false);
+    }
+
+    private void addWindows(KTable<Windowed<String>, String> windows, boolean isSliding) {
         KTable<Windowed<String>, String> table = windows;
-        if (choices.option(6, "filter")) {
+        // If a record creates the same sliding window twice, Kafka Streams reports the initial value as the old value
+        // both times. A filter would show that.
+        if (!isSliding && choices.option(6, "filter")) {
             table = table.filter(functions.predicate());
         }
         if (choices.option(3, "until the window closes")) {

@@ -22,6 +22,8 @@ final class Parts {
     final StreamsBuilder builder = new StreamsBuilder();
     final Choices choices;
     final Functions functions;
+    final boolean isOptimized;
+    final boolean usesRocksDb;
     final List<String> inputs = new ArrayList<>();
     final Set<String> outputs = new TreeSet<>();
 
@@ -29,12 +31,16 @@ final class Parts {
     final List<String> stores = new ArrayList<>();
 
     private final boolean hasOwnSerdes;
+    private boolean hasVersions;
     private final List<KStream<String, String>> streams = new ArrayList<>();
     private final List<KTable<String, String>> tables = new ArrayList<>();
 
     Parts(Choices choices) {
         this.choices = choices;
         this.hasOwnSerdes = choices.oneIn(3);
+        this.isOptimized = choices.option(4, "optimized");
+        // RocksDB makes the driver of Kafka Streams many times slower.
+        this.usesRocksDb = choices.option(25, "RocksDB");
         this.functions = new Functions(choices);
     }
 
@@ -124,7 +130,19 @@ final class Parts {
         return store.withValueSerde(serde());
     }
 
+    /**
+     * Returns a store for a filter or a mapper. Without a name, no store is created. Behind a versioned table, Kafka
+     * Streams then looks up versions, but treats late changes as current. Splashdam keeps the versions.
+     */
+    Materialized<String, String, KeyValueStore<Bytes, byte[]>> derivedStore() {
+        if (!hasVersions) {
+            return keyValueStore();
+        }
+        return choices.option(4, "versioned") ? versionedStore() : Materialized.as(storeName());
+    }
+
     Materialized<String, String, KeyValueStore<Bytes, byte[]>> versionedStore() {
+        hasVersions = true;
         Duration history = choices.ms("history", 20, 1000);
         return Materialized.as(Stores.persistentVersionedKeyValueStore(storeName(), history));
     }

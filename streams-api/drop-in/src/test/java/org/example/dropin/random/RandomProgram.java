@@ -31,6 +31,12 @@ import org.apache.kafka.streams.test.TestRecord;
 
 /** Generates a topology and its input from a seed, runs them in the test driver, and writes a transcript. */
 public final class RandomProgram {
+    /**
+     * Ends the transcript if the optimizer of Kafka Streams fails, which it does for two repartitionings behind the same
+     * child of a change of keys. Splashdam runs such a topology.
+     */
+    public static final String OPTIMIZER_FAILED = "the optimizer has failed";
+
     private static final int MAX_STEPS = 7;
     private static final int RECORDS = 40;
     private static final List<String> KEYS = List.of("k0", "k1", "k2");
@@ -47,8 +53,7 @@ public final class RandomProgram {
         settings.put(StreamsConfig.STATE_DIR_CONFIG, stateDirectory);
         settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
-        // RocksDB makes the driver of Kafka Streams many times slower.
-        if (!choices.option(25, "RocksDB")) {
+        if (!parts.usesRocksDb) {
             settings.put(
                     StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
                     BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
@@ -56,7 +61,7 @@ public final class RandomProgram {
         if (choices.option(3, "no cache at all")) {
             settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
         }
-        if (choices.option(4, "optimized")) {
+        if (parts.isOptimized) {
             settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
         }
     }
@@ -67,7 +72,8 @@ public final class RandomProgram {
         try {
             program.run(program.topology());
         } catch (RuntimeException e) {
-            program.transcript.add("throws " + describe(e));
+            boolean isOfOptimizer = String.valueOf(e.getMessage()).startsWith("Found a null keyChangingChild");
+            program.transcript.add(isOfOptimizer ? OPTIMIZER_FAILED : "throws " + describe(e));
             if (Boolean.getBoolean("random.trace")) {
                 e.printStackTrace();
             }
@@ -139,7 +145,7 @@ public final class RandomProgram {
      */
     private static List<String> topicsWithValues(TopologyTestDriver driver) {
         return driver.producedTopicNames().stream()
-                .filter(topic -> !topic.matches(".*(OUTERSHARED|shared-join|collected).*"))
+                .filter(topic -> !topic.matches(".*(OUTERSHARED|shared-join|Buffer|collected).*"))
                 .filter(topic -> driver
                         .createOutputTopic(topic, new StringDeserializer(), new StringDeserializer())
                         .readValuesToList()

@@ -118,13 +118,18 @@ record StreamSteps(Parts parts, Choices choices, Functions functions) {
             parts.add(stream.processValues(() -> new Processors.Previous(store), store));
         } else {
             boolean isByWallClock = choices.option(3, "wall clock");
-            parts.add(stream.process(() -> new Processors.Collecting(store, isByWallClock), store));
+            KStream<String, String> collected =
+                    stream.process(() -> new Processors.Collecting(store, isByWallClock), store);
+            // The optimization may move a repartitioning before the processor. The records of a punctuation then have
+            // no
+            // topic, for which suppress() of Kafka Streams throws a NullPointerException.
+            parts.add(parts.isOptimized ? collected.map(KeyValue::pair) : collected);
         }
     }
 
     private void joinStream() {
-        KStream<String, String> left = parts.stream();
-        KStream<String, String> right = parts.stream();
+        KStream<String, String> left = joinable();
+        KStream<String, String> right = joinable();
         JoinWindows windows =
                 JoinWindows.ofTimeDifferenceAndGrace(choices.ms("before", 0, 4, 10), choices.ms("grace", 0, 5, 30));
         windows = choices.oneIn(3) ? windows.after(choices.ms("after", 0, 7)) : windows;
@@ -139,6 +144,12 @@ record StreamSteps(Parts parts, Choices choices, Functions functions) {
         } else {
             parts.add(left.outerJoin(right, joiner, windows, how));
         }
+    }
+
+    /** A null value advances the time of Kafka's in-memory store and of Splashdam's, but not that of Kafka's RocksDB. */
+    private KStream<String, String> joinable() {
+        KStream<String, String> stream = parts.stream();
+        return parts.usesRocksDb ? stream.filter((key, value) -> value != null) : stream;
     }
 
     private void joinTable() {

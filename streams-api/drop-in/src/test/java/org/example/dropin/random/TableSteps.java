@@ -39,7 +39,7 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         parts.add(
                 choices.oneIn(2)
                         ? table.filter(functions.predicate())
-                        : table.filterNot(functions.predicate(), parts.keyValueStore()));
+                        : table.filterNot(functions.predicate(), parts.derivedStore()));
     }
 
     private void mapValues() {
@@ -49,12 +49,12 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
             parts.add(
                     choices.oneIn(2)
                             ? table.transformValues(Processors.WithKey::new)
-                            : table.transformValues(Processors.WithKey::new, parts.keyValueStore()));
+                            : table.transformValues(Processors.WithKey::new, parts.derivedStore()));
         } else {
             parts.add(
                     choices.oneIn(2)
                             ? table.mapValues(value::apply)
-                            : table.mapValues(value::apply, parts.keyValueStore()));
+                            : table.mapValues(value::apply, parts.derivedStore()));
         }
     }
 
