@@ -74,6 +74,10 @@ public class StreamsBuilder {
         topology = newTopology(config);
         graph = topology.dslGraph();
         graph.builder().defer();
+        if (TopologyConfig.InternalConfig.getBoolean(
+                config.originals(), TopologyConfig.InternalConfig.ENABLE_PROCESS_PROCESSVALUE_FIX, false)) {
+            graph.countProcessorsAsChanges();
+        }
     }
 
     /** Creates the empty topology. Called by the constructor. */

@@ -229,7 +229,7 @@ public final class TopologyConfig extends AbstractConfig {
 
     /** Declares an internal setting of Kafka Streams, which applications set when they upgrade. */
     public static class InternalConfig {
-        /** Has no effect here. In Kafka Streams, it changes how repartitionings behind processValues are merged. */
+        /** If true, merged repartitionings are not moved before {@code process} or {@code processValues}. */
         public static final String ENABLE_PROCESS_PROCESSVALUE_FIX = "__enable.process.processValue.fix__";
 
         /** Returns a setting that is a boolean or its text, or else the default. */

@@ -30,7 +30,7 @@ class TestDriverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"topicsOfAPattern", "ownInput", "whatIsMissing", "descriptions"})
+    @ValueSource(strings = {"topicsOfAPattern", "ownInput", "whatIsMissing", "descriptions", "optimizedProcessors"})
     void behavesLikeTheDriverOfKafkaStreams(String method) throws Exception {
         Object expected = DriverDetails.class.getMethod(method).invoke(null);
 

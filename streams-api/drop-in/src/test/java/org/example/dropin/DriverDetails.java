@@ -7,16 +7,23 @@ import static org.example.dropin.DriverPrograms.output;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TestInputTopic;
+import org.apache.kafka.streams.TopologyConfig;
 import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.processor.TopicNameExtractor;
+import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.FixedKeyRecord;
+import org.apache.kafka.streams.processor.api.Record;
 
 /** Uses the test driver in ways that random topologies do not. Each method returns what it has observed. */
 public final class DriverDetails {
@@ -94,6 +101,34 @@ public final class DriverDetails {
                     seen.add(sink.topic() + " " + extractor.equals(sink.topicNameExtractor()));
                 }
             }
+        }
+        return seen;
+    }
+
+    /** Describes an optimized topology with processors, with and without the setting that keeps their places. */
+    public static List<String> optimizedProcessors() {
+        List<String> seen = new ArrayList<>();
+        for (String isFixed : List.of("false", "true")) {
+            Properties settings = new Properties();
+            settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "app");
+            settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "localhost:9092");
+            settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
+            settings.put(TopologyConfig.InternalConfig.ENABLE_PROCESS_PROCESSVALUE_FIX, isFixed);
+            StreamsBuilder builder = new StreamsBuilder(new TopologyConfig(new StreamsConfig(settings)));
+            KStream<Object, Object> keyed = builder.stream("in").selectKey((key, value) -> value);
+            keyed.process(() -> new ContextualProcessor<Object, Object, Object, Object>() {
+                        @Override
+                        public void process(Record<Object, Object> record) {}
+                    })
+                    .groupByKey()
+                    .count();
+            keyed.processValues(() -> new ContextualFixedKeyProcessor<Object, Object, Object>() {
+                        @Override
+                        public void process(FixedKeyRecord<Object, Object> record) {}
+                    })
+                    .groupByKey()
+                    .count();
+            seen.addAll(builder.build(settings).describe().toString().lines().toList());
         }
         return seen;
     }

@@ -341,6 +341,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var wrapped = graph.wrapping().wrap(name, supplier);
         graph.addProcessor(
                 name, node, ProcessorOperator.of(wrapped), BuiltInStoreBuilder.storesOf(wrapped), stateStoreNames);
+        graph.merger().addProcessor(name, true);
         return new DslStream<>(graph, name, null, null, true);
     }
 
@@ -361,6 +362,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         var wrapped = graph.wrapping().wrap(name, supplier);
         graph.addProcessor(
                 name, node, ProcessorOperator.of(wrapped), BuiltInStoreBuilder.storesOf(wrapped), stateStoreNames);
+        graph.merger().addProcessor(name, false);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 

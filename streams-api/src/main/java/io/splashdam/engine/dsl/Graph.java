@@ -285,6 +285,11 @@ public final class Graph {
         leftJoins.add(join);
     }
 
+    /** Tells the optimization that processors may change keys and values. Must be called before they are added. */
+    public void countProcessorsAsChanges() {
+        merger.countProcessors();
+    }
+
     RepartitionMerger merger() {
         return merger;
     }

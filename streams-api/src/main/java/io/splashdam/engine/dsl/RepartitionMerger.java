@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *              └─ repartition ─ join              ─►                            └─ join
  * </pre>
  *
- * <p>As in Kafka Streams, {@code process} and {@code processValues} do not count as changes of keys or values.
- * Owned by the thread that builds the topology.
+ * <p>As in Kafka Streams, {@code process} and {@code processValues} count as changes of keys or values only
+ * after {@link #countProcessors}. Owned by the thread that builds the topology.
  */
 final class RepartitionMerger {
     private final Graph graph;
@@ -34,6 +34,8 @@ final class RepartitionMerger {
     private final Set<RepartitionNodes> candidates = new LinkedHashSet<>();
 
     private final Map<RepartitionNodes, RepartitionNodes> wantedNames = new LinkedHashMap<>();
+
+    private boolean areProcessorsCounted;
 
     RepartitionMerger(Graph graph) {
         this.graph = graph;
@@ -45,6 +47,16 @@ final class RepartitionMerger {
 
     void addValueChange(String node) {
         valueChanges.add(node);
+    }
+
+    void countProcessors() {
+        areProcessorsCounted = true;
+    }
+
+    void addProcessor(String node, boolean mayChangeKeys) {
+        if (areProcessorsCounted) {
+            (mayChangeKeys ? keyChanges : valueChanges).add(node);
+        }
     }
 
     void addMerge(String node) {
