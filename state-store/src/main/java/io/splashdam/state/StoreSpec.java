@@ -39,14 +39,14 @@ public record StoreSpec(
 
     /** Returns a copy with another type. */
     public StoreSpec withType(StoreType chosen) {
-        return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen);
+        return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen, sourceTopic);
     }
 
     /** Returns a copy whose values have headers. Versioned stores do not support them, and remain unchanged. */
     public StoreSpec withHeaders() {
         return shape.kind() == StoreShape.Kind.VERSIONED
                 ? this
-                : new StoreSpec(name, layout.withHeaders(), isLogged, shape, changelogConfig, type);
+                : new StoreSpec(name, layout.withHeaders(), isLogged, shape, changelogConfig, type, sourceTopic);
     }
 
     /** Returns true if the value of a stored key has headers. The times that are stored beside the entries have none. */
