@@ -366,6 +366,21 @@ public class KafkaStreams implements AutoCloseable {
         return app.queries(request.getStoreName()).run(request);
     }
 
+    /** Returns true between the start and the shutdown. */
+    protected boolean isRunningOrRebalancing() {
+        return state().isRunningOrRebalancing();
+    }
+
+    /** Returns true during and after the shutdown. */
+    protected boolean hasStartedOrFinishedShuttingDown() {
+        return state().hasStartedOrFinishedShuttingDown();
+    }
+
+    /** Throws a {@link StreamsNotStartedException} before the start, and an {@link IllegalStateException} after the end. */
+    protected void validateIsRunningOrRebalancing() {
+        expectStarted();
+    }
+
     private State expectStarted() {
         State now = state();
         if (now.hasNotStarted()) {

@@ -148,7 +148,7 @@ final class SettingTypes {
     }
 
     private void define(String name, Type type, @Nullable Object defaultValue, @Nullable Validator validator) {
-        all.define(name, type, defaultValue, validator, ConfigDef.Importance.MEDIUM, "See docs/from-kafka-streams.md.");
+        all.define(name, type, defaultValue, validator, ConfigDef.Importance.MEDIUM, "See docs/compatibility.md.");
     }
 
     private static Validator anyCase(String... values) {

@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import io.splashdam.streams.processor.TaskId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
@@ -19,4 +20,10 @@ public interface TaskMetadata {
 
     /** Returns the end offset of each input partition. */
     Map<TopicPartition, Long> endOffsets();
+
+    /**
+     * Returns the time in milliseconds since 1970 since which the task has been holding records back because of {@code
+     * max.task.idle.ms}. Empty if it does not.
+     */
+    Optional<Long> timeCurrentIdlingStarted();
 }

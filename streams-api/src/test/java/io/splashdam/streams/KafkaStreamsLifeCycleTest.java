@@ -49,6 +49,7 @@ class KafkaStreamsLifeCycleTest {
     private final Splashdam splashdam = Splashdam.inMemory();
     private final List<KafkaStreams.State> states = new CopyOnWriteArrayList<>();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private long idleMs;
 
     @AfterEach
     void stopBroker() {
@@ -61,6 +62,7 @@ class KafkaStreamsLifeCycleTest {
         properties.put("bootstrap.servers", bootstrap);
         properties.put("state.dir", temp.resolve(name).toString());
         properties.put("heartbeat.interval.ms", 50);
+        properties.put("max.task.idle.ms", idleMs);
         properties.put("default.key.serde", Serdes.String());
         properties.put("default.value.serde", Serdes.String());
         return new KafkaStreams(topology, properties);
@@ -153,6 +155,24 @@ class KafkaStreamsLifeCycleTest {
             assertThat(streams.app().awaitCaughtUp(PATIENCE)).isTrue();
         }
         assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void metadataShowsThatATaskIsIdling() throws Exception {
+        splashdam.client().createTopicIfAbsent("lines", 1, Map.of());
+        splashdam.client().createTopicIfAbsent("silent", 1, Map.of());
+        new Lines(splashdam.client()).write(0, "a");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(List.of("lines", "silent")).foreach((key, value) -> {});
+        idleMs = 600_000;
+        try (KafkaStreams streams = instance("one", splashdam.listen(0), builder.build())) {
+            streams.start();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(streams.metadataForLocalThreads())
+                            .flatMap(ThreadMetadata::activeTasks)
+                            .anyMatch(task -> task.timeCurrentIdlingStarted().isPresent()));
+        }
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the records that both libraries write to changelogs and repartition topics. They decide whether one
- * library can continue an application of the other. docs/from-kafka-streams.md describes the differences.
+ * library can continue an application of the other. docs/compatibility.md describes the differences.
  */
 @Tag("soak")
 class InternalTopicsTest {

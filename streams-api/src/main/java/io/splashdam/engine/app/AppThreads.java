@@ -42,6 +42,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -346,8 +347,8 @@ public final class AppThreads {
                     thread.name(),
                     thread.state().name(),
                     context.ids(),
-                    tasks(thread.taskIds(), layout, committed),
-                    all.isEmpty() ? tasks(followed, layout, committed) : Set.of()));
+                    tasks(thread.taskIds(), layout, committed, thread.idlingSinceMs()),
+                    all.isEmpty() ? tasks(followed, layout, committed, Map.of()) : Set.of()));
         }
         return all;
     }
@@ -363,7 +364,8 @@ public final class AppThreads {
         return tasks;
     }
 
-    private Set<TaskMetadata> tasks(Set<TaskId> ids, GroupLayout layout, Map<TopicPartition, Long> committed) {
+    private Set<TaskMetadata> tasks(
+            Set<TaskId> ids, GroupLayout layout, Map<TopicPartition, Long> committed, Map<TaskId, Long> idlingSinceMs) {
         Set<TaskMetadata> tasks = new HashSet<>();
         for (TaskId id : ids) {
             var offsets = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
@@ -372,7 +374,12 @@ public final class AppThreads {
                 offsets.put(KafkaPartitions.of(input), committed.getOrDefault(input, -1L));
                 ends.put(KafkaPartitions.of(input), logClient.endOffset(input));
             }
-            tasks.add(new TaskDescription(id, Set.copyOf(ends.keySet()), Map.copyOf(offsets), Map.copyOf(ends)));
+            tasks.add(new TaskDescription(
+                    id,
+                    Set.copyOf(ends.keySet()),
+                    Map.copyOf(offsets),
+                    Map.copyOf(ends),
+                    Optional.ofNullable(idlingSinceMs.get(id))));
         }
         return tasks;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.engine.app;
 
+import io.splashdam.engine.runtime.ChangelogSettings;
 import io.splashdam.engine.runtime.EngineConfig;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.SubTopologyTopics;
@@ -70,10 +71,7 @@ final class GroupTopics {
     }
 
     private SubTopologyTopics.Internal changelog(StoreSpec store) {
-        Map<String, String> settings = new HashMap<>(store.shape().changelogConfig(additionalRetentionMs));
-        settings.put("message.timestamp.type", "CreateTime");
-        settings.putAll(config.topicSettings());
-        settings.putAll(store.changelogConfig());
+        Map<String, String> settings = ChangelogSettings.of(store, additionalRetentionMs, config.topicSettings());
         return new SubTopologyTopics.Internal(EngineConfig.changelogTopic(config.applicationId(), store), 0, settings);
     }
 

@@ -14,16 +14,9 @@ public final class QueryableStore<K, V> extends KeyRanges<K, V> {
     private final StoreOwner owner;
     private final Codec<K> keySerde;
     private final Codec<V> valueSerde;
-    private final boolean isPrefixKept;
 
     public QueryableStore(StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde) {
-        this(owner, keySerde, valueSerde, false);
-    }
-
-    /** @param isPrefixKept true: the serde reads what lies before a value, too */
-    QueryableStore(StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde, boolean isPrefixKept) {
         super(keySerde);
-        this.isPrefixKept = isPrefixKept;
         this.owner = owner;
         this.keySerde = keySerde;
         this.valueSerde = valueSerde;
@@ -43,8 +36,7 @@ public final class QueryableStore<K, V> extends KeyRanges<K, V> {
         return store.spec().layout().prefixBytes();
     }
 
-    private V value(byte[] stored, int prefix) {
-        int prefixBytes = isPrefixKept ? 0 : prefix;
+    private V value(byte[] stored, int prefixBytes) {
         return valueSerde.deserialize(stored, prefixBytes, stored.length - prefixBytes);
     }
 
@@ -56,7 +48,7 @@ public final class QueryableStore<K, V> extends KeyRanges<K, V> {
                 keys,
                 keySerde,
                 valueSerde,
-                isPrefixKept);
+                false);
     }
 
     @Override

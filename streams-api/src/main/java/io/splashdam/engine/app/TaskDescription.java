@@ -3,6 +3,7 @@ package io.splashdam.engine.app;
 import io.splashdam.streams.TaskMetadata;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
@@ -11,5 +12,6 @@ record TaskDescription(
         TaskId taskId,
         Set<TopicPartition> topicPartitions,
         Map<TopicPartition, Long> committedOffsets,
-        Map<TopicPartition, Long> endOffsets)
+        Map<TopicPartition, Long> endOffsets,
+        Optional<Long> timeCurrentIdlingStarted)
         implements TaskMetadata {}

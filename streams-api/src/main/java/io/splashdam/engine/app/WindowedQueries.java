@@ -15,14 +15,8 @@ public final class WindowedQueries {
 
     public static <K, V> ReadOnlyWindowStore<K, V> windows(
             StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde, long windowSizeMs) {
-        return windows(owner, keySerde, valueSerde, windowSizeMs, false);
-    }
-
-    /** @param isPrefixKept true: the serde reads what lies before a value, too */
-    static <K, V> ReadOnlyWindowStore<K, V> windows(
-            StoreOwner owner, Codec<K> keySerde, Codec<V> valueSerde, long windowSizeMs, boolean isPrefixKept) {
         return WindowedViews.windows(
-                new WindowEntries<>(owner.partitions(), asked(owner), keySerde, valueSerde, windowSizeMs, isPrefixKept),
+                new WindowEntries<>(owner.partitions(), asked(owner), keySerde, valueSerde, windowSizeMs),
                 key -> PartitionHash.partition(key, 0, key.length, owner.partitions()));
     }
 

@@ -200,6 +200,14 @@ public final class Engine implements AutoCloseable {
         runningTaskIds = upstreamFirst.stream().map(Task::id).collect(Collectors.toUnmodifiableSet());
     }
 
+    /**
+     * Returns the tasks that hold records back because of {@code max.task.idle.ms}, and since when. May be called by any
+     * thread.
+     */
+    public Map<TaskId, Long> idlingSinceMs() {
+        return taskRunner.idlingSinceMs();
+    }
+
     /** Returns the ids of the running tasks. May be called by any thread. */
     public Set<TaskId> taskIds() {
         return runningTaskIds;

@@ -557,6 +557,11 @@ public final class StreamThread {
         return thread.getName();
     }
 
+    /** Returns {@link Engine#idlingSinceMs}. May be called by any thread. */
+    public Map<TaskId, Long> idlingSinceMs() {
+        return engine.idlingSinceMs();
+    }
+
     /** Returns the ids of the tasks that this thread runs. May be called by any thread. */
     public Set<TaskId> taskIds() {
         return engine.taskIds();

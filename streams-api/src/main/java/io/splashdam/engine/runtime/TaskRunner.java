@@ -64,6 +64,8 @@ final class TaskRunner {
     /** Tasks wait for empty partitions only if they have a source, whose thread processes their records later. */
     private long maxIdleMs;
 
+    private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
+
     /**
      * The task that reads a partition.
      *
@@ -356,6 +358,7 @@ final class TaskRunner {
         this.nowMs = nowMs;
         if (maxIdleMs > 0) {
             orders.values().forEach(order -> order.wallClock(nowMs));
+            updateIdling();
         }
         boolean hasPunctuated = false;
         try {
@@ -370,6 +373,22 @@ final class TaskRunner {
         } catch (OperatorFailure e) {
             throw isLogFailure(e) ? (RuntimeException) e.getCause() : ProcessingFailure.duringPunctuation(e);
         }
+    }
+
+    private void updateIdling() {
+        Map<TaskId, Long> before = idlingSinceMs;
+        Map<TaskId, Long> now = new HashMap<>();
+        orders.forEach((task, order) -> {
+            if (!order.isEmpty() && order.isIdling()) {
+                now.put(task, before.getOrDefault(task, nowMs));
+            }
+        });
+        idlingSinceMs = now;
+    }
+
+    /** See {@link Engine#idlingSinceMs}. */
+    Map<TaskId, Long> idlingSinceMs() {
+        return idlingSinceMs;
     }
 
     /** See {@link Engine#endInput}. */

@@ -12,7 +12,6 @@ import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.processor.TaskId;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -52,16 +51,10 @@ final class TaskStores {
         int tasks = taskPlan.partitions().getOrDefault(part.id(), 0);
         part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> {
             String topic = config.changelogTopic(store.name());
-            Map<String, String> required = store.shape().changelogConfig(config.additionalWindowRetentionMs());
-            Map<String, String> topicConfig = new HashMap<>(required);
-            topicConfig.put("message.timestamp.type", "CreateTime");
+            Map<String, String> topicConfig =
+                    ChangelogSettings.of(store, config.additionalWindowRetentionMs(), opener.changelogSettings());
             // The restoration depends on this value, so the default of the log is not used.
-            topicConfig.put("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
-            topicConfig.putAll(opener.changelogSettings());
-            // A general setting must not shorten the time for which this store needs its records.
-            topicConfig.replaceAll(
-                    (key, value) -> key.equals("cleanup.policy") ? value : required.getOrDefault(key, value));
-            topicConfig.putAll(store.changelogConfig());
+            topicConfig.putIfAbsent("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
             logClient.createTopicIfAbsent(topic, tasks, topicConfig);
             int present = logClient.partitionCount(topic);
             if (present != tasks) {

@@ -97,8 +97,9 @@ public record BufferedChange(
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             // Reported below.
         }
-        throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                + " or of Kafka Streams before 2.6. Let that version forward them, or reset the application");
+        throw new StateException(
+                "Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
+                        + " or of Kafka Streams before 2.6. Reset the application: delete its changelogs, offsets and state directory");
     }
 
     private static BufferedChange read(ByteBuffer from) {
