@@ -16,6 +16,7 @@ import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,12 @@ public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
 
     /** Returns the settings of the application that this topology overrides. */
     Map<String, Object> settingOverrides() {
-        return config == null ? Map.of() : config.taskOverrides();
+        Map<String, Object> overrides = new HashMap<>(config == null ? Map.of() : config.taskOverrides());
+        if (!globals().isEmpty() && subTopologies().isEmpty()) {
+            // No stream thread is started, so the setting has no effect. Applications often set it to 0.
+            overrides.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1);
+        }
+        return overrides;
     }
 
     /** Adds a source that reads topics. */

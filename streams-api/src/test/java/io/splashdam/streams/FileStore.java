@@ -26,6 +26,9 @@ import org.apache.kafka.common.utils.Bytes;
  * uncommitted changes.
  */
 final class FileStore implements KeyValueStore<Bytes, byte[]> {
+    /** If this is among the events, the next call of {@code init} removes it and fails. */
+    static final String FAIL_IN_INIT = "fail in init";
+
     private static final HexFormat HEX = HexFormat.of();
 
     private final Description description;
@@ -74,6 +77,9 @@ final class FileStore implements KeyValueStore<Bytes, byte[]> {
             records.forEach(record -> put(Bytes.wrap(record.key), record.value));
         };
         context.register(root, restore, () -> description.events().add("callback"));
+        if (description.events().remove(FAIL_IN_INIT)) {
+            throw new IllegalStateException("a failure for the test");
+        }
     }
 
     private void write() {

@@ -221,6 +221,26 @@ class KafkaStreamsLifeCycleTest {
         }
     }
 
+    @Test
+    void topologyWithOnlyGlobalStoresRunsWithoutStreamThreads() {
+        splashdam.client().createTopicIfAbsent("names", 1, Map.of());
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable("names", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("names"));
+        Properties properties = new Properties();
+        properties.putAll(Map.of("application.id", "app", "state.dir", temp.toString(), "num.stream.threads", 0));
+        properties.put("bootstrap.servers", splashdam.listen(0));
+        try (KafkaStreams streams = observed(new KafkaStreams(builder.build(), properties), SHUTDOWN_CLIENT);
+                var names = TopicWriter.of(splashdam, "names", Serdes.String(), Serdes.String())) {
+            streams.start();
+            names.write("k", "v", 1);
+            names.flush();
+
+            await().atMost(PATIENCE).until(() -> streams.state() == RUNNING && "v".equals(get(streams, "names")));
+            assertThat(streams.metadataForLocalThreads()).isEmpty();
+        }
+        assertThat(failures).isEmpty();
+    }
+
     private static @Nullable Object get(KafkaStreams streams, String store) {
         return streams.store(StoreQueryParameters.fromNameAndType(store, QueryableStoreTypes.keyValueStore()))
                 .get("k");

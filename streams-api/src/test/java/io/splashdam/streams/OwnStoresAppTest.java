@@ -114,6 +114,15 @@ class OwnStoresAppTest {
     }
 
     @Test
+    void storeIsClosedIfItsInitFails() throws InterruptedException {
+        events.add(FileStore.FAIL_IN_INIT);
+        try (StreamsApp app = start(counting(false), Map.of())) {
+            assertThat(app.await(State.ERROR, PATIENCE)).isTrue();
+        }
+        assertThat(events).containsExactly("init with 0", "close");
+    }
+
+    @Test
     void storeIsKeptAfterACleanStopAndRestoredAfterACrash() throws InterruptedException {
         write("a", "b", "a");
         try (StreamsApp app = start(counting(false), Map.of())) {

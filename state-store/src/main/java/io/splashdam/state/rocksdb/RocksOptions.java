@@ -37,7 +37,7 @@ final class RocksOptions implements AutoCloseable {
     private final ColumnFamilyOptions store;
     private final Map<String, Tuned> tuned = new HashMap<>();
 
-    private record Tuned(StoreTuning tuning, Options given, ColumnFamilyOptions family) {}
+    private record Tuned(StoreTuning tuning, Options given, BloomFilter filter, ColumnFamilyOptions family) {}
 
     RocksOptions(RocksMemory memory) {
         this.memory = memory;
@@ -58,17 +58,17 @@ final class RocksOptions implements AutoCloseable {
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTableFormatConfig(table());
+                .setTableFormatConfig(table(bloom));
         write = new WriteOptions().setDisableWAL(true);
         read = new ReadOptions();
         flush = new FlushOptions().setWaitForFlush(true);
     }
 
-    private BlockBasedTableConfig table() {
+    private BlockBasedTableConfig table(BloomFilter filter) {
         return new BlockBasedTableConfig()
                 .setBlockCache(memory.blockCache())
                 .setBlockSize(BLOCK_BYTES)
-                .setFilterPolicy(bloom)
+                .setFilterPolicy(filter)
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
     }
@@ -78,11 +78,14 @@ final class RocksOptions implements AutoCloseable {
      * stores. Those on which the format and the recovery depend are set back.
      */
     void tune(String name, StoreTuning tuning) {
-        Options given = new Options(database, store).setTableFormatConfig(table());
+        // Each store gets a filter of its own, because an application that replaces it may close it.
+        BloomFilter filter = new BloomFilter(BLOOM_BITS_PER_KEY);
+        Options given = new Options(database, store).setTableFormatConfig(table(filter));
         try {
             tuning.setConfig(name, given);
         } catch (RuntimeException | Error e) {
             given.close();
+            filter.close();
             throw e;
         }
         tuned.put(
@@ -90,6 +93,7 @@ final class RocksOptions implements AutoCloseable {
                 new Tuned(
                         tuning,
                         given,
+                        filter,
                         new ColumnFamilyOptions(given).setComparator(BuiltinComparator.BYTEWISE_COMPARATOR)));
         database.close();
         database = new DBOptions(given)
@@ -128,6 +132,7 @@ final class RocksOptions implements AutoCloseable {
         bloom.close();
         tuned.forEach((name, each) -> {
             each.family().close();
+            each.filter().close();
             try (Options given = each.given()) {
                 each.tuning().close(name, given);
             }

@@ -7,6 +7,7 @@ import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreWalk;
 import io.splashdam.state.ValueLayout;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.Options;
 
 class RocksStoreTest {
     private static final List<StoreSpec> SPECS =
@@ -35,6 +39,28 @@ class RocksStoreTest {
     private static StateStores open(Path directory, long overlayBytes) {
         RocksMemory memory = RocksMemory.shared(RocksMemory.DEFAULT_BYTES);
         return new StateStores(SPECS, RocksBackend.open(directory, SPECS, memory), overlayBytes);
+    }
+
+    @Test
+    void tuningMayCloseTheFilterThatItReplaces() {
+        List<Boolean> wereOpen = new ArrayList<>();
+        StoreTuning withoutFilter = new StoreTuning() {
+            @Override
+            public void setConfig(String store, Options options) {
+                BlockBasedTableConfig table = (BlockBasedTableConfig) options.tableFormatConfig();
+                wereOpen.add(table.filterPolicy().isOwningHandle());
+                table.filterPolicy().close();
+                options.setTableFormatConfig(table.setFilterPolicy(null));
+            }
+
+            @Override
+            public void close(String store, Options options) {}
+        };
+        List<StoreFormat> formats = SPECS.stream().map(StoreFormat::of).toList();
+        RocksBackend.open(temp, SPECS, formats, RocksMemory.shared(RocksMemory.DEFAULT_BYTES), () -> withoutFilter)
+                .close();
+
+        assertThat(wereOpen).containsExactly(true, true);
     }
 
     /** Repeat one: {@code mvn -pl state-store test -Dtest=RocksStoreTest}; the seed is in the test's name. */

@@ -36,6 +36,12 @@ class OwnStoresTest {
         compare(OwnStorePrograms.class, "dslPersistent");
     }
 
+    @Test
+    @Tag("soak")
+    void oldVersionsAreEqual() throws Exception {
+        compare(OwnStorePrograms.class, "oldVersions");
+    }
+
     private static void compare(Class<?> program, String method) throws Exception {
         List<?> expected = (List<?>) program.getMethod(method).invoke(null);
         List<?> found = (List<?>) Library.SPLASHDAM.call(program, method);

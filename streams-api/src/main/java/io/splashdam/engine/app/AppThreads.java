@@ -120,7 +120,10 @@ public final class AppThreads {
      * @throws io.splashdam.engine.runtime.StartFailure if a topic is missing
      */
     public void prepare() {
-        boolean isInGroup = exchange() == Exchange.TOPIC && logClient.hasGroups();
+        // A topology that has only global stores needs neither a group nor stream threads.
+        boolean isInGroup = exchange() == Exchange.TOPIC
+                && logClient.hasGroups()
+                && !topology.subTopologies().isEmpty();
         topology = isInGroup
                 ? FoundSources.soFar(topology, config, logClient::topics)
                 : FoundSources.of(

@@ -38,7 +38,6 @@ public final class GlobalStreamThread {
         this.clock = clock;
         this.listener = listener;
         this.thread = new Thread(this::run, name);
-        this.thread.setDaemon(true);
     }
 
     /** Starts the thread. */

@@ -35,7 +35,8 @@ final class VersionQueries {
         VersionedKeyValueStore<Object, Object> view = VersionedViews.ofPartition(access, () -> {});
         if (query instanceof VersionedKeyQuery<?, ?> one) {
             return Optional.of(() -> one.asOfTimestamp().isPresent()
-                    ? view.get(one.key(), one.asOfTimestamp().get().toEpochMilli())
+                    ? VersionedViews.asOf(
+                            access, one.key(), one.asOfTimestamp().get().toEpochMilli())
                     : view.get(one.key()));
         }
         if (!(query instanceof MultiVersionedKeyQuery<?, ?> many)) {

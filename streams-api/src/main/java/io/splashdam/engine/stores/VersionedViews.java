@@ -2,6 +2,7 @@ package io.splashdam.engine.stores;
 
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.SerdeMismatch;
+import io.splashdam.engine.topology.Relocation;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.state.ReadOnlyVersionedKeyValueStore;
@@ -26,6 +27,18 @@ public final class VersionedViews {
 
     static VersionedKeyValueStore<Object, Object> ofPartition(StoreAccess access, Runnable dropped) {
         return new OfPartition(access, dropped);
+    }
+
+    /** Returns the version that was valid at a time, including its end, or null. */
+    static @Nullable VersionedRecord<Object> asOf(StoreAccess access, Object key, long timestampMs) {
+        return new OfPartition(access, () -> {}).withEnd(key, timestampMs);
+    }
+
+    /** Kafka Streams reports the end of a version only to queries, and {@code equals} compares it. */
+    private static <V> @Nullable VersionedRecord<V> forProcessor(@Nullable VersionedRecord<V> found) {
+        return found != null && Relocation.IS_RELOCATED
+                ? new VersionedRecord<>(found.value(), found.timestamp())
+                : found;
     }
 
     private static <T> byte[] bytes(Codec<T> serde, T of) {
@@ -125,7 +138,9 @@ public final class VersionedViews {
             byte[] deleted = bytes(access.keys(), key);
             VersionedStore.Version valid =
                     this.<VersionedStore.@Nullable Version>read(store -> store.get(deleted, timestamp));
-            return put(deleted, timestamp, null) == PUT_RETURN_CODE_NOT_PUT ? null : typed(valid, access.values());
+            return put(deleted, timestamp, null) == PUT_RETURN_CODE_NOT_PUT
+                    ? null
+                    : forProcessor(typed(valid, access.values()));
         }
 
         @Override
@@ -136,6 +151,10 @@ public final class VersionedViews {
 
         @Override
         public @Nullable VersionedRecord<Object> get(Object key, long asOfTimestamp) {
+            return forProcessor(withEnd(key, asOfTimestamp));
+        }
+
+        private @Nullable VersionedRecord<Object> withEnd(Object key, long asOfTimestamp) {
             byte[] wanted = bytes(access.keys(), key);
             return typed(
                     this.<VersionedStore.@Nullable Version>read(store -> store.get(wanted, asOfTimestamp)),

@@ -37,7 +37,10 @@ public final class VersionedRecord<V> {
         return timestamp;
     }
 
-    /** Returns the time from which it is no longer valid. It is empty for the latest version. */
+    /**
+     * Returns the time from which it is no longer valid. It is empty for the latest version. As in Kafka Streams, the
+     * relocated artifact reports it only in the results of queries.
+     */
     public Optional<Long> validTo() {
         return validTo;
     }

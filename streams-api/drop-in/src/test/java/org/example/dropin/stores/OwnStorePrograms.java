@@ -17,6 +17,7 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TestInputTopic;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KStream;
@@ -32,6 +33,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.TimestampedKeyValueStore;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.VersionedKeyValueStore;
 
 /** Runs topologies with stores of their own in the test driver. Each method returns what it has observed. */
 public final class OwnStorePrograms {
@@ -48,6 +50,21 @@ public final class OwnStorePrograms {
     /** Keeps all stores of the DSL in stores of the application that are persistent, and so receive no timestamps. */
     public static List<String> dslPersistent() {
         return dsl(Map.of("claims.persistence", "yes"));
+    }
+
+    /** Reads versions that have been replaced. Tests compare them with {@code equals}, which includes their end. */
+    public static List<String> oldVersions() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table(
+                "in",
+                Consumed.with(TEXT, TEXT),
+                Materialized.as(Stores.persistentVersionedKeyValueStore("versions", GRACE)));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            VersionedKeyValueStore<String, String> store = driver.getVersionedKeyValueStore("versions");
+            store.put("k", "old", 1);
+            store.put("k", "new", 5);
+            return List.of(store.get("k", 2).toString(), store.delete("k", 3).toString());
+        }
     }
 
     private static List<String> dsl(Map<String, Object> more) {

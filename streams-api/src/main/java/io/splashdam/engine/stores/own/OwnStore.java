@@ -58,6 +58,20 @@ final class OwnStore implements ExternalStore, DirectStore {
         if (checkpoint != null) {
             table.times().putAll(checkpoint.times());
         }
+        try {
+            init();
+        } catch (RuntimeException | Error e) {
+            // A store that has been registered may hold locks, which the next attempt needs.
+            try {
+                context.close();
+            } catch (RuntimeException whileClosing) {
+                e.addSuppressed(whileClosing);
+            }
+            throw e;
+        }
+    }
+
+    private void init() {
         store.init(context, store);
         context.ensureRegistered(store);
         Long committed = isManagingOffsets() ? store.committedOffset(changelog) : null;

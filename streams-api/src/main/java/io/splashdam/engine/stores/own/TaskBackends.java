@@ -109,7 +109,7 @@ public final class TaskBackends {
         onHeap.forEach(spec -> places.put(spec.name(), new MixedBackend.Inside(memory, onHeap.indexOf(spec))));
         try {
             own.forEach(spec -> places.put(spec.name(), new MixedBackend.Outside(new OwnStore(spec, environment))));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             new MixedBackend(List.copyOf(places.values())).close();
             throw e;
         }
