@@ -30,17 +30,13 @@ final class SettingTypes {
         define("allow.os.group.write.access", Type.BOOLEAN, false);
         define("application.id", Type.STRING, ConfigDef.NO_DEFAULT_VALUE);
         define("application.server", Type.STRING, "", SettingRules::checkEndpoint);
-        define(
-                "bootstrap.servers",
-                Type.LIST,
-                ConfigDef.NO_DEFAULT_VALUE,
-                ValidList.anyNonDuplicateValues(false, false));
+        define("bootstrap.servers", Type.LIST, ConfigDef.NO_DEFAULT_VALUE, list(false));
         define("buffered.records.per.partition", Type.INT, 1000);
         define("built.in.metrics.version", Type.STRING, "latest", ValidString.in(SettingNames.METRICS_LATEST));
         define("cache.max.bytes.buffering", Type.LONG, 10485760L, atLeast(0));
         define("client.id", Type.STRING, "");
         define("commit.interval.ms", Type.LONG, Artifact.DEFAULTS.commitIntervalMs(), atLeast(0));
-        define("config.providers", Type.LIST, "", ValidList.anyNonDuplicateValues(true, false));
+        define("config.providers", Type.LIST, "", list(true));
         define("connections.max.idle.ms", Type.LONG, 540000L);
         define("default.client.supplier", Type.CLASS, DefaultKafkaClientSupplier.class);
         define("default.deserialization.exception.handler", Type.CLASS, LogAndFailExceptionHandler.class);
@@ -73,11 +69,7 @@ final class SettingTypes {
         define("metadata.max.age.ms", Type.LONG, 300000L, atLeast(0));
         define("metadata.recovery.rebootstrap.trigger.ms", Type.LONG, 300000L, atLeast(0));
         define("metadata.recovery.strategy", Type.STRING, "rebootstrap", anyCase("NONE", "REBOOTSTRAP"));
-        define(
-                "metric.reporters",
-                Type.LIST,
-                "org.apache.kafka.common.metrics.JmxReporter",
-                ValidList.anyNonDuplicateValues(true, false));
+        define("metric.reporters", Type.LIST, "org.apache.kafka.common.metrics.JmxReporter", list(true));
         define("metrics.num.samples", Type.INT, 2, atLeast(1));
         define("metrics.recording.level", Type.STRING, "INFO", ValidString.in("INFO", "DEBUG", "TRACE"));
         define("metrics.sample.window.ms", Type.LONG, 30000L, atLeast(0));
@@ -153,5 +145,14 @@ final class SettingTypes {
 
     private static Validator anyCase(String... values) {
         return ConfigDef.CaseInsensitiveValidString.in(values);
+    }
+
+    private static Validator list(boolean mayBeEmpty) {
+        try {
+            return ValidList.anyNonDuplicateValues(mayBeEmpty, false);
+        } catch (NoSuchMethodError e) {
+            // Quarkus 3.33 chooses kafka-clients 4.1, which does not check lists.
+            return (name, value) -> {};
+        }
     }
 }
