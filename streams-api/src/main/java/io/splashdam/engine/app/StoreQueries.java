@@ -6,7 +6,6 @@ import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.streams.StoreQueryParameters;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.InvalidStateStorePartitionException;
-import io.splashdam.streams.errors.StateStoreMigratedException;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.errors.UnknownStateStoreException;
 import io.splashdam.streams.processor.StateStore;
@@ -135,7 +134,7 @@ public final class StoreQueries {
                 throw number != null
                         ? new InvalidStateStorePartitionException("The specified partition " + number + " for store "
                                 + wanted.storeName() + " does not exist.")
-                        : new StateStoreMigratedException(
+                        : new InvalidStateStoreException(
                                 "The state store, " + wanted.storeName() + ", may have migrated to another instance.");
             }
             return found;
