@@ -62,7 +62,7 @@ public final class GroupSettingsParser {
         }
         if (!FoundSources.patterns(topology).isEmpty()) {
             throw new UnsupportedOperationException(
-                    "Pattern subscriptions are not supported with the STREAMS protocol.");
+                    "Pattern subscriptions are not supported with the STREAMS protocol. Set group.protocol=classic, or name the topics.");
         }
         KafkaCluster.checkStreamsProtocol();
         return GroupProtocol.STREAMS;
