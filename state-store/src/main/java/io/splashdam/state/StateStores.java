@@ -65,6 +65,14 @@ public final class StateStores implements AutoCloseable {
         }
     }
 
+    /**
+     * Lets the {@linkplain WindowStore#keepIndex indexes} of the stores use {@code bytes} of the heap together, if that
+     * is more than the limit of their entries.
+     */
+    public void allowIndexBytes(long bytes) {
+        stores.forEach(store -> store.segments().allowIndexBytes(bytes / stores.size()));
+    }
+
     /** Returns all stores in the order of their specifications. */
     public List<KeyValueStore> all() {
         return stores;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param retainsDuplicates true for a window store with duplicates
  * @param keySerde name of the format of the keys, or null if it is unknown
  * @param valueSerde name of the format of the values, or null if it is unknown
+ * @param sourceTopic the input topic that serves as the changelog, and to which the store's position refers; or null
  */
 public record StoreFormat(
         StoreShape.Kind kind,
@@ -24,7 +25,8 @@ public record StoreFormat(
         long segmentMs,
         boolean retainsDuplicates,
         @Nullable String keySerde,
-        @Nullable String valueSerde) {
+        @Nullable String valueSerde,
+        @Nullable String sourceTopic) {
 
     /** Describes the consequence of a difference between the stored format and the expected one. */
     public enum Compatibility {
@@ -41,12 +43,19 @@ public record StoreFormat(
     /** Returns the format of a store whose serdes are unknown. */
     public static StoreFormat of(StoreSpec store) {
         StoreShape shape = store.shape();
-        return new StoreFormat(shape.kind(), store.layout(), shape.segmentMs(), shape.retainsDuplicates(), null, null);
+        return new StoreFormat(
+                shape.kind(),
+                store.layout(),
+                shape.segmentMs(),
+                shape.retainsDuplicates(),
+                null,
+                null,
+                store.sourceTopic());
     }
 
     /** Returns the same format with the names of the formats of keys and values. Null means unknown. */
     public StoreFormat withSerdes(@Nullable String key, @Nullable String value) {
-        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value);
+        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value, sourceTopic);
     }
 
     /** Determines whether data with the format {@code stored} can be used with this format. */
@@ -54,12 +63,20 @@ public record StoreFormat(
         if (kind != stored.kind
                 || retainsDuplicates != stored.retainsDuplicates
                 || differs(keySerde, stored.keySerde)
-                || differs(valueSerde, stored.valueSerde)) {
+                || differs(valueSerde, stored.valueSerde)
+                || losesSourceTopicOf(stored)) {
             return Compatibility.INCOMPATIBLE;
         }
-        return layout == stored.layout && segmentMs == stored.segmentMs
+        return layout == stored.layout
+                        && segmentMs == stored.segmentMs
+                        && Objects.equals(sourceTopic, stored.sourceTopic)
                 ? Compatibility.COMPATIBLE
                 : Compatibility.RESTORE_REQUIRED;
+    }
+
+    /** Returns true if the store now has a changelog of its own, which lacks the rows that it got from an input topic. */
+    public boolean losesSourceTopicOf(StoreFormat stored) {
+        return sourceTopic == null && stored.sourceTopic != null;
     }
 
     private static boolean differs(@Nullable String serde, @Nullable String stored) {
@@ -97,6 +114,9 @@ public record StoreFormat(
         if (valueSerde != null) {
             fields.put("value", valueSerde);
         }
+        if (sourceTopic != null) {
+            fields.put("source.topic", sourceTopic);
+        }
         StringBuilder text = new StringBuilder();
         fields.forEach(
                 (name, value) -> text.append(name).append('=').append(value).append('\n'));
@@ -116,7 +136,8 @@ public record StoreFormat(
                 Long.parseLong(required(fields, "segment.ms")),
                 Boolean.parseBoolean(required(fields, "duplicates")),
                 fields.get("key"),
-                fields.get("value"));
+                fields.get("value"),
+                fields.get("source.topic"));
     }
 
     private static String required(Map<String, String> fields, String name) {

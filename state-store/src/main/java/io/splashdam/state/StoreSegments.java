@@ -23,11 +23,13 @@ final class StoreSegments {
     private long firstUnexpired;
     private int sequence = -1;
     private long indexedSpanMs = -1;
+    private long maxIndexBytes;
     private @Nullable KeyTimeIndex index;
 
     StoreSegments(KeyValueStore store) {
         this.store = store;
         this.shape = store.spec().shape();
+        this.maxIndexBytes = store.maxCacheBytes();
     }
 
     /**
@@ -134,12 +136,18 @@ final class StoreSegments {
         index = null;
     }
 
+    /** Raises the size limit of the index to {@code bytes}, unless it is higher already. */
+    void allowIndexBytes(long bytes) {
+        maxIndexBytes = Math.max(maxIndexBytes, bytes);
+        index = null;
+    }
+
     /** Returns the index, or null if none is kept. */
     @Nullable
     KeyTimeIndex index() {
         KeyTimeIndex present = index;
         if (present == null && indexedSpanMs >= 0) {
-            present = new KeyTimeIndex(indexedSpanMs, shape.retentionMs(), store.maxCacheBytes());
+            present = new KeyTimeIndex(indexedSpanMs, shape.retentionMs(), maxIndexBytes);
             fill(present);
             index = present;
         }

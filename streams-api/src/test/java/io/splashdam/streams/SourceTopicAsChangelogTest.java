@@ -1,6 +1,7 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
@@ -45,6 +46,26 @@ class SourceTopicAsChangelogTest {
         }
     }
 
+    @Test
+    void optimizationCanBeSwitchedOnButNotOff() throws InterruptedException {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("people", 1, Map.of());
+            splashdam.client().createTopicIfAbsent("inhabitants", 1, Map.of());
+            move(splashdam, "ada", "oslo");
+            run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION);
+            move(splashdam, "ada", "rome");
+            run(Embedded.on(splashdam), "state");
+
+            move(splashdam, "ada", "lima");
+            assertThatThrownBy(() -> run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION))
+                    .hasStackTraceContaining("has used topic people as its changelog")
+                    .hasStackTraceContaining("Set topology.optimization");
+
+            run(Embedded.on(splashdam), "state");
+            assertThat(inhabitants(splashdam)).isEqualTo(Map.of("oslo", 0L, "rome", 0L, "lima", 1L));
+        }
+    }
+
     /** A city loses an inhabitant only if the restored table has exactly the records that have been processed. */
     private void movesPeopleBetweenRuns(Splashdam splashdam, Supplier<LogClient> log) throws InterruptedException {
         splashdam.client().createTopicIfAbsent("people", 1, Map.of());
@@ -67,6 +88,10 @@ class SourceTopicAsChangelogTest {
     }
 
     private void run(LogClient log, String stateDirectory) throws InterruptedException {
+        run(log, stateDirectory, StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS);
+    }
+
+    private void run(LogClient log, String stateDirectory, String optimization) throws InterruptedException {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("people", Consumed.with(STRING, STRING), Materialized.as("cities"))
                 .groupBy((name, city) -> KeyValue.pair(city, name), Grouped.with(STRING, STRING))
@@ -74,11 +99,13 @@ class SourceTopicAsChangelogTest {
                 .toStream()
                 .to("inhabitants");
         Properties settings = new Properties();
-        settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS);
+        settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, optimization);
         AppConfig config = AppConfig.of("census").withStateDir(temp.resolve(stateDirectory));
         try (StreamsApp app = new StreamsApp(builder.build(settings), config, log)) {
             app.start();
-            assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
+            assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))
+                    .as(() -> "failure: " + app.failure())
+                    .isTrue();
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.state.SessionStore;
 import io.splashdam.state.SessionWalk;
+import io.splashdam.state.SlotList;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
@@ -13,10 +14,12 @@ import io.splashdam.state.WindowCursor;
 import io.splashdam.state.WindowStore;
 import io.splashdam.state.WindowWalk;
 import io.splashdam.state.memory.MemoryBackend;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +111,30 @@ class WindowedStoresTest {
             sessions.keepIndex(20_000);
         }
         return sessions;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIndexThatMayBeLargerThanTheCacheAvoidsCursors(boolean isAllowed) {
+        StateBackend backend = new MemoryBackend(SPECS.size());
+        AtomicInteger cursors = new AtomicInteger();
+        StateBackend counting = (StateBackend) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StateBackend.class}, (proxy, method, arguments) -> {
+                    cursors.addAndGet(method.getName().equals("range") ? 1 : 0);
+                    return method.invoke(backend, arguments);
+                });
+        try (StateStores stores = new StateStores(SPECS, counting, 6_000)) {
+            stores.allowIndexBytes(isAllowed ? 1 << 20 : 0);
+            WindowStore windows = windows(stores, "d", 3);
+            for (int i = 0; i < 200; i++) {
+                windows.put(new byte[] {(byte) i}, 1_000, new byte[] {1});
+            }
+            cursors.set(0);
+            SlotList found = new SlotList();
+            windows.find(new byte[] {7}, 0, 1, 0, 10_000, found);
+            assertThat(found.count()).isEqualTo(1);
+            assertThat(cursors.get() == 0).isEqualTo(isAllowed);
+        }
     }
 
     @Test

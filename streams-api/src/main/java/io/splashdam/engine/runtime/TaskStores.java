@@ -27,6 +27,12 @@ final class TaskStores {
      */
     private static final long MIN_TASK_CACHE_BYTES = 256 * 1024;
 
+    /**
+     * The heap that the indexes of all window and session stores may use, however small the cache is. See "Topologies
+     * through Kafka's clients" in docs/performance-notes.md.
+     */
+    private static final long INDEX_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
     /** How long changelogs keep deletions. A store that was not updated for longer is restored from the beginning. */
     private static final long DELETE_RETENTION_MS = 86_400_000;
 
@@ -83,7 +89,13 @@ final class TaskStores {
                 config::changelogTopic,
                 opener,
                 isWiped ? StoreEnvironment.Recovery.WIPE : StoreEnvironment.Recovery.REPLAY);
-        return TaskBackends.open(part.stores(), environment, specs -> opener.open(task, specs), cacheBytes);
+        StateStores stores =
+                TaskBackends.open(part.stores(), environment, specs -> opener.open(task, specs), cacheBytes);
+        int tasks = taskPlan.partitions().values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+        stores.allowIndexBytes(INDEX_BYTES / Math.max(1, tasks));
+        return stores;
     }
 
     static StoreEnvironment environment(
