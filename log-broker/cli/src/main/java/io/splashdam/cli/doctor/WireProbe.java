@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by one thread.
  */
-final class WireProbe implements AutoCloseable {
+public final class WireProbe implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 1024 * 1024;
     private static final byte[] CLIENT_ID = "splashdam-doctor".getBytes(StandardCharsets.UTF_8);
     private static final short METADATA = 3;
@@ -47,10 +47,10 @@ final class WireProbe implements AutoCloseable {
     record Range(int min, int max) {}
 
     /** A broker with its advertised address. */
-    record AdvertisedBroker(int id, Address address) {}
+    public record AdvertisedBroker(int id, Address address) {}
 
     /** A cluster with its brokers. */
-    record Cluster(String id, List<AdvertisedBroker> brokers) {}
+    public record Cluster(String id, List<AdvertisedBroker> brokers) {}
 
     /** Thrown when the response is not that of a Kafka broker. */
     static class NotKafka extends IOException {
@@ -69,7 +69,7 @@ final class WireProbe implements AutoCloseable {
     }
 
     /** Connects to an address. The timeout also applies to each response. */
-    static WireProbe connect(InetAddress host, int port, int timeoutMs) throws IOException {
+    public static WireProbe connect(InetAddress host, int port, int timeoutMs) throws IOException {
         var socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
@@ -98,7 +98,7 @@ final class WireProbe implements AutoCloseable {
     }
 
     /** Requests the cluster's id and brokers. */
-    Cluster metadata() throws IOException {
+    public Cluster metadata() throws IOException {
         byte[] noTopics = new byte[Integer.BYTES];
         ByteBuffer response;
         try {
