@@ -49,8 +49,6 @@ import picocli.CommandLine.Model.CommandSpec;
             "`splashdam COMMAND --help` shows flags and examples. SPLASHDAM_BOOTSTRAP sets the broker's address."
         })
 final class CommandTree {
-    private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
-
     private CommandTree() {}
 
     /**
@@ -58,12 +56,17 @@ final class CommandTree {
      * flags of all commands takes a while.
      */
     static CommandLine of(Terminal terminal, String firstWord) {
+        if (firstWord.equals("broker")) {
+            var broker = BrokerCommand.preloaded(terminal);
+            return CommandShell.configure(new CommandLine(new CommandTree()).addSubcommand(broker), terminal);
+        }
         var root = new CommandLine(new CommandTree());
-        Function<Terminal, Object> named = COMMANDS.get(firstWord);
+        Map<String, Function<Terminal, Object>> commands = commands();
+        Function<Terminal, Object> named = commands.get(firstWord);
         if (named != null) {
             root.addSubcommand(named.apply(terminal));
         } else {
-            COMMANDS.values().forEach(command -> root.addSubcommand(command.apply(terminal)));
+            commands.values().forEach(command -> root.addSubcommand(command.apply(terminal)));
         }
         return CommandShell.configure(root, terminal);
     }

@@ -86,6 +86,13 @@ public final class SocketListener implements AutoCloseable {
         acceptor.closeFuture().addListener(closed -> sweeping.cancel(false));
     }
 
+    /** Initializes the native transport and the buffer pool, which the first listener does otherwise. */
+    @SuppressWarnings("CheckReturnValue")
+    public static void preload() {
+        Epoll.isAvailable();
+        Buffers.pool().directBuffer().release();
+    }
+
     /**
      * Binds the address and starts to accept connections.
      *

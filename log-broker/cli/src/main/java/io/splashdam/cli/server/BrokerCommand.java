@@ -13,6 +13,7 @@ import io.splashdam.config.ClusterConfig;
 import io.splashdam.config.Endpoint;
 import io.splashdam.config.ListenerConfig;
 import io.splashdam.log.disk.FileDisk;
+import io.splashdam.server.Preloading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -68,13 +69,24 @@ import picocli.CommandLine.Mixin;
         })
 public final class BrokerCommand implements Callable<Integer> {
     private final Terminal terminal;
+    private final @Nullable Preloading preloading;
 
     @Mixin
     private final BrokerOptions options = new BrokerOptions();
 
-    /** Creates the command. */
+    /** Creates the command for its help text. */
     public BrokerCommand(Terminal terminal) {
+        this(terminal, null);
+    }
+
+    private BrokerCommand(Terminal terminal, @Nullable Preloading preloading) {
         this.terminal = terminal;
+        this.preloading = preloading;
+    }
+
+    /** Creates the command, and begins to load the classes that a broker needs. */
+    public static BrokerCommand preloaded(Terminal terminal) {
+        return new BrokerCommand(terminal, new Preloading());
     }
 
     @Override
@@ -82,6 +94,9 @@ public final class BrokerCommand implements Callable<Integer> {
         BrokerConfig config = options.config(terminal);
         config.warnings().forEach(warning -> terminal.err().println("warning: " + warning));
         Path data = options.dataDirectory(config);
+        if (preloading != null) {
+            preloading.await();
+        }
         var stopped = new CompletableFuture<Void>();
         try (var signal = new StopSignal(() -> stopped.complete(null))) {
             ClusterConfig cluster = config.cluster();

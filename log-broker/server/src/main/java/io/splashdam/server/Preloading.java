@@ -1,0 +1,36 @@
+package io.splashdam.server;
+
+import io.splashdam.net.SocketListener;
+import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Initializes SLF4J, Netty and the schemas of Kafka's messages on another thread, while a program reads its command line and
+ * settings. See "Start" in docs/performance-notes.md.
+ *
+ * <p>The program must call {@link #await} before it logs or uses a broker, because two threads that initialize these classes at
+ * the same time can deadlock. Thread-safe.
+ */
+public final class Preloading {
+    private final CompletableFuture<Void> done;
+
+    /** Starts the thread. */
+    public Preloading() {
+        done = CompletableFuture.runAsync(Preloading::load, task -> new Thread(task, "splashdam-preloading").start());
+    }
+
+    private static void load() {
+        SocketListener.preload();
+        LoggerFactory.getLogger(Preloading.class).debug("Loaded the schemas of {} APIs", ApiKeys.values().length);
+    }
+
+    /**
+     * Waits for the thread.
+     *
+     * @throws java.util.concurrent.CompletionException if a class could not be initialized
+     */
+    public void await() {
+        done.join();
+    }
+}
