@@ -4,6 +4,7 @@ import io.splashdam.cli.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedLatencyLoad;
 import io.splashdam.perf.kafka.KafkaLatencyLoad;
 import io.splashdam.perf.load.LoadPlan;
+import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Figures;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -31,22 +32,17 @@ final class LatencyLoadCommand extends LoadCommand {
     }
 
     @Override
-    Figures figures(LoadOptions options) throws Exception {
-        LoadPlan requested = options.plan();
-        double rate = requested.ratePerSecond() == 0 ? RATE : requested.ratePerSecond();
-        var loadPlan = new LoadPlan(requested.records(), requested.durationNs(), rate, requested.recordBytes());
+    Figures figures(LoadOptions options, RecordOptions records) throws Exception {
+        RecordContents contents = records.contents();
+        LoadPlan plan = options.plan().ratePerSecond() == 0 ? options.plan().atRate(RATE) : options.plan();
         Path directory = options.embedded();
         if (directory != null) {
             try (var topic = options.embeddedTopic(directory, PARTITIONS)) {
-                return measure(
-                        new EmbeddedLatencyLoad(topic, options.recordBytes(), oneInFlight, options.random()), loadPlan);
+                return measure(new EmbeddedLatencyLoad(topic, options.compression(), contents, oneInFlight), plan);
             }
         }
         try (var topic = options.kafkaTopic(PARTITIONS)) {
-            return measure(
-                    new KafkaLatencyLoad(
-                            topic, options.producer(), options.recordBytes(), oneInFlight, options.random()),
-                    loadPlan);
+            return measure(new KafkaLatencyLoad(topic, options.producer(), contents, oneInFlight), plan);
         }
     }
 }

@@ -9,17 +9,38 @@ import io.splashdam.cli.shell.Terminal;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
+import io.splashdam.perf.load.Measurement;
 import io.splashdam.perf.measure.Figures;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The common part of the commands that measure a {@link Load}: parses the options and prints the results. */
 abstract class LoadCommand implements Callable<Integer> {
+    private static final double US_PER_MS = 1_000;
+
     private final Terminal terminal;
 
     @Mixin
     private LoadOptions options = new LoadOptions();
+
+    @Mixin
+    private RecordOptions records = new RecordOptions();
+
+    @Option(
+            names = "--hgrm",
+            paramLabel = "FILE",
+            description = "Write the latency percentiles of all runs to FILE, in ms and in HdrHistogram's format.")
+    private @Nullable Path percentilesFile;
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -29,13 +50,19 @@ abstract class LoadCommand implements Callable<Integer> {
     }
 
     /** Opens the load, runs it with {@link #measure}, and closes it. */
-    abstract Figures figures(LoadOptions options) throws Exception;
+    abstract Figures figures(LoadOptions options, RecordOptions records) throws Exception;
 
     @Override
     public Integer call() throws Exception {
         options.validate();
+        if (percentilesFile != null) {
+            boolean isPossible =
+                    Files.isDirectory(percentilesFile.toAbsolutePath().resolveSibling("."))
+                            && !Files.isDirectory(percentilesFile);
+            LoadOptions.require(isPossible, "--hgrm " + percentilesFile, "a file in a directory that exists");
+        }
         try {
-            print(figures(options));
+            print(figures(options, records));
         } catch (LoadFailure | UncheckedIOException e) {
             throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
         }
@@ -44,7 +71,22 @@ abstract class LoadCommand implements Callable<Integer> {
 
     Figures measure(Load load, LoadPlan loadPlan) throws Exception {
         try (load) {
-            return options.measurement(loadPlan, terminal.err()).of(load);
+            Measurement measurement = options.measurement(loadPlan, terminal.err());
+            Figures figures = measurement.of(load);
+            if (percentilesFile != null) {
+                write(measurement.latenciesUs(), percentilesFile);
+            }
+            return figures;
+        }
+    }
+
+    private static void write(Histogram latenciesUs, Path file) throws LoadFailure {
+        var text = new ByteArrayOutputStream();
+        latenciesUs.outputPercentileDistribution(new PrintStream(text, true, StandardCharsets.UTF_8), US_PER_MS);
+        try {
+            Files.write(file, text.toByteArray());
+        } catch (IOException e) {
+            throw new LoadFailure("could not write --hgrm " + file + ": " + e, e);
         }
     }
 
@@ -72,7 +114,8 @@ abstract class LoadCommand implements Callable<Integer> {
                 "CPU S/M",
                 "CLIENT S/M",
                 "RSS MB",
-                "DEVICE B/B");
+                "DEVICE B/B",
+                "PER REQUEST");
         table.row(
                 f.name(),
                 f.durability(),
@@ -88,7 +131,8 @@ abstract class LoadCommand implements Callable<Integer> {
                 f.cpuSPerMillion(),
                 f.clientCpuSPerMillion(),
                 f.rssMb(),
-                f.deviceBytesPerByte());
+                f.deviceBytesPerByte(),
+                f.recordsPerRequest() == 0 ? "-" : f.recordsPerRequest());
         table.print(terminal.out());
     }
 }

@@ -8,13 +8,12 @@ import io.splashdam.perf.kafka.ProducerSettings;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.Measurement;
 import io.splashdam.perf.load.TopicPlan;
+import io.splashdam.record.Compression;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Random;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -84,12 +83,6 @@ final class LoadOptions {
     private double rate;
 
     @Option(
-            names = "--record-size",
-            paramLabel = "BYTES",
-            description = "Size of each value (default: ${DEFAULT-VALUE}).")
-    private int recordBytes = 100;
-
-    @Option(
             names = "--warmup",
             paramLabel = "S",
             description = "Seconds to run before the measurement starts (default: ${DEFAULT-VALUE}).")
@@ -104,13 +97,16 @@ final class LoadOptions {
             description = "Measure CPU, memory and written bytes of this process.")
     private @Nullable Long brokerPid;
 
-    @Option(names = "--acks", paramLabel = "ACKS", description = "Acks setting of Kafka's client: all, 1 or 0.")
-    private String acks = "all";
+    @Option(
+            names = "--acks",
+            paramLabel = "ACKS",
+            description = "Acks setting of Kafka's client: all (default), 1 or 0.")
+    private @Nullable String acks;
 
     @Option(
             names = "--compression-type",
             paramLabel = "CODEC",
-            description = "Compression of Kafka's client: none, gzip, snappy, lz4 or zstd.")
+            description = "Compression of the batches: none (default), gzip, snappy, lz4 or zstd.")
     private String compression = "none";
 
     @Option(
@@ -122,8 +118,8 @@ final class LoadOptions {
     @Option(
             names = "--linger-ms",
             paramLabel = "MS",
-            description = "How long Kafka's client waits for more records in a batch (default: ${DEFAULT-VALUE}).")
-    private int lingerMs = 5;
+            description = "How long Kafka's client waits for more records in a batch (default: 5).")
+    private @Nullable Integer lingerMs;
 
     @Option(
             names = {"--set", "--command-property", "--producer-property", "--consumer-property"},
@@ -137,16 +133,9 @@ final class LoadOptions {
             description = "Properties file with settings of Kafka's client (default: SPLASHDAM_COMMAND_CONFIG).")
     private @Nullable Path configFile;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Seed for random values (default: ${DEFAULT-VALUE}).")
-    private long seed = 42;
-
     @Nullable
     Path embedded() {
         return where.directory;
-    }
-
-    int recordBytes() {
-        return recordBytes;
     }
 
     long recordsOr(long absent) {
@@ -161,15 +150,40 @@ final class LoadOptions {
         return batchBytes == null ? 64 * 1024 : batchBytes;
     }
 
-    RandomGenerator random() {
-        return new Random(seed);
+    Compression compression() {
+        return Compression.ofName(compression);
+    }
+
+    boolean hasBatchOptions() {
+        return batchBytes != null || lingerMs != null || compression() != Compression.NONE;
+    }
+
+    void requireAllAcks() {
+        require(acks == null || acks.matches("all|-1"), "--acks " + acks, "all, which transactions require");
+    }
+
+    /** Refuses an option that was given together with {@code --embedded}, but only applies to Kafka's client. */
+    void requireBootstrapFor(boolean isGiven, String flag) {
+        if (isGiven && where.directory != null) {
+            throw CommandFailure.usage(
+                    flag + " applies to Kafka's client, which --embedded does not use", "omit it, or use --bootstrap");
+        }
     }
 
     void validate() {
         require(records == null || records > 0, "--records", "at least 1");
         require(seconds == null || seconds > 0, "--seconds", "more than 0");
         require(rate >= 0, "--rate", "0 or more");
-        require(recordBytes >= 0, "--record-size", "0 or more");
+        require(acks == null || acks.matches("all|-1|1|0"), "--acks " + acks, "all, 1 or 0");
+        require(
+                compression.matches("none|gzip|snappy|lz4|zstd"),
+                "--compression-type " + compression,
+                "none, gzip, snappy, lz4 or zstd");
+        require(batchBytes == null || batchBytes >= 0, "--batch-size " + batchBytes, "0 or more");
+        require(lingerMs == null || lingerMs >= 0, "--linger-ms " + lingerMs, "0 or more");
+        requireBootstrapFor(acks != null, "--acks");
+        requireBootstrapFor(lingerMs != null, "--linger-ms");
+        requireBootstrapFor(configFile != null, "--command-config");
         require(warmUpSeconds >= 0, "--warmup", "0 or more");
         require(runs > 0, "--runs", "at least 1");
         require(partitions == null || partitions > 0, "--partitions", "at least 1");
@@ -179,7 +193,7 @@ final class LoadOptions {
         require(brokerPid == null || where.directory == null, "--broker-pid", "to be used with --bootstrap only");
     }
 
-    private static void require(boolean isRight, String flag, String wanted) {
+    static void require(boolean isRight, String flag, String wanted) {
         if (!isRight) {
             throw CommandFailure.usage(flag + " is invalid", "expected " + wanted);
         }
@@ -200,12 +214,16 @@ final class LoadOptions {
     }
 
     ProducerSettings producer() {
-        return new ProducerSettings(acks, compression, batchBytes == null ? 16 * 1024 : batchBytes, lingerMs);
+        return new ProducerSettings(
+                acks == null ? "all" : acks,
+                compression,
+                batchBytes == null ? 16 * 1024 : batchBytes,
+                lingerMs == null ? 5 : lingerMs);
     }
 
     LoadPlan plan() {
         double wanted = seconds != null ? seconds : records != null ? 1e9 : DEFAULT_SECONDS;
-        return new LoadPlan(recordsOr(Long.MAX_VALUE), (long) (wanted * NS_PER_SECOND), rate, recordBytes);
+        return new LoadPlan(recordsOr(Long.MAX_VALUE), (long) (wanted * NS_PER_SECOND), rate, 0);
     }
 
     Measurement measurement(LoadPlan loadPlan, PrintStream progress) {

@@ -1,10 +1,13 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
+import static io.splashdam.perf.LoadOptions.require;
+
 import io.splashdam.cli.shell.Terminal;
+import io.splashdam.perf.embedded.EmbeddedTransactionsLoad;
 import io.splashdam.perf.kafka.KafkaTransactionsLoad;
 import io.splashdam.perf.load.RecordValues;
 import io.splashdam.perf.measure.Figures;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,24 +34,20 @@ final class TransactionsLoadCommand extends LoadCommand {
     }
 
     @Override
-    Figures figures(LoadOptions options) throws Exception {
-        if (options.embedded() != null) {
-            throw CommandFailure.usage("--embedded is not supported by this load", "use --bootstrap, or perf streams");
-        }
-        if (producers < 1) {
-            throw CommandFailure.usage("--producers is invalid", "expected at least 1");
-        }
-        if (!options.producer().acks().matches("all|-1")) {
-            throw CommandFailure.usage("--acks is invalid", "transactions require all");
+    Figures figures(LoadOptions options, RecordOptions records) throws Exception {
+        require(producers > 0, "--producers " + producers, "at least 1");
+        require(!records.hasKeys(), "--keys", "none, because each transaction writes to every partition");
+        options.requireAllAcks();
+        RecordValues values = records.contents().values();
+        Path directory = options.embedded();
+        if (directory != null) {
+            try (var topic = options.embeddedTopic(directory, PARTITIONS)) {
+                return measure(
+                        new EmbeddedTransactionsLoad(topic, options.compression(), producers, values), options.plan());
+            }
         }
         try (var topic = options.kafkaTopic(PARTITIONS)) {
-            return measure(
-                    new KafkaTransactionsLoad(
-                            topic,
-                            options.producer(),
-                            producers,
-                            new RecordValues(options.recordBytes(), options.random())),
-                    options.plan());
+            return measure(new KafkaTransactionsLoad(topic, options.producer(), producers, values), options.plan());
         }
     }
 }

@@ -45,8 +45,11 @@ class LoadsTest {
             strings = {
                 "produce --durability fsync",
                 "produce --durability os --rate 20000",
+                "produce --producers 3 --keys uniform --partitions 50 --record-size 0-300 --batch-size 1000",
+                "transactions --producers 4 --partitions 2 --durability os",
                 "consume",
-                "latency --rate 2000",
+                "consume --compression-type zstd --fetch-size 100 --batch-size 1000",
+                "latency --rate 2000 --keys zipf --partitions 2 --compression-type gzip --record-size 1-20",
                 "latency --one-in-flight",
             })
     void embeddedLoadsCountEveryRecord(String load) throws Exception {
@@ -143,7 +146,7 @@ class LoadsTest {
         return last;
     }
 
-    private static JsonNode lastLine(String... words) throws Exception {
+    static JsonNode lastLine(String... words) throws Exception {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 InputStream.nullInputStream(),

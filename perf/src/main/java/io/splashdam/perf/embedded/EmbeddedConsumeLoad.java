@@ -15,16 +15,24 @@ import java.util.List;
  * it.
  */
 public final class EmbeddedConsumeLoad implements Load {
-    private static final int POLL_BYTES = 1 << 20;
+    /** How many bytes a poll returns by default. */
+    public static final int POLL_BYTES = 1 << 20;
 
     private final EmbeddedTopic topic;
+    private final int pollBytes;
     private final BatchView batch = new BatchView();
     private final RecordCursor cursor = new RecordCursor();
     private long valueBytes;
 
     /** Creates a load that reads an existing topic. */
     public EmbeddedConsumeLoad(EmbeddedTopic topic) {
+        this(topic, POLL_BYTES);
+    }
+
+    /** Creates a load whose polls return at most this many bytes, or one batch if that is larger. */
+    public EmbeddedConsumeLoad(EmbeddedTopic topic, int pollBytes) {
         this.topic = topic;
+        this.pollBytes = pollBytes;
     }
 
     @Override
@@ -49,8 +57,8 @@ public final class EmbeddedConsumeLoad implements Load {
         while (!readers.isEmpty() && !loadPlan.isFinished(read, System.nanoTime() - startNs)) {
             LocalReader reader = readers.remove(0);
             long polledNs = System.nanoTime();
-            long count = readRecords(reader.poll(POLL_BYTES, 0));
-            meter.onCompleted(count, System.nanoTime() - polledNs);
+            long count = readRecords(reader.poll(pollBytes, 0));
+            meter.onCompleted(count, valueBytes, System.nanoTime() - polledNs);
             read += count;
             if (reader.isAtEnd()) {
                 reader.close();
@@ -61,27 +69,20 @@ public final class EmbeddedConsumeLoad implements Load {
         readers.forEach(LocalReader::close);
     }
 
-    /** Reads the value size of each record, so that every record is decoded. */
+    /** Decodes each record, and sets {@link #valueBytes} to the size of their values. Returns their number. */
     private long readRecords(ByteBuffer batches) {
         long count = 0;
         int position = 0;
+        valueBytes = 0;
         while (batch.wrap(batches, position).isComplete()) {
             cursor.open(batch);
-            while (cursor.next()) {
-                valueBytes += cursor.record().valueBytes();
+            while (!batch.isControl() && cursor.next()) {
+                valueBytes += Math.max(0, cursor.record().valueBytes());
                 count++;
             }
             position += batch.sizeBytes();
         }
         return count;
-    }
-
-    /**
-     * Returns the total size of the values. It is public so that the JIT compiler cannot remove the loop that computes
-     * it.
-     */
-    public long valueBytes() {
-        return valueBytes;
     }
 
     @Override

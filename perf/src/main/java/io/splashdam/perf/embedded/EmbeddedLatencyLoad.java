@@ -1,14 +1,16 @@
 package io.splashdam.perf.embedded;
 
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.local.LocalReader;
 import io.splashdam.perf.load.DueTimes;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.load.RecordValues;
+import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Meter;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.record.BatchView;
+import io.splashdam.record.Compression;
 import io.splashdam.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,15 +27,22 @@ public final class EmbeddedLatencyLoad implements Load {
 
     private final EmbeddedTopic topic;
     private final boolean isOneInFlight;
-    private final RecordValues payload;
+    private final RecordContents contents;
     private final BatchBuilder builder = new BatchBuilder();
     private volatile boolean isDone;
 
     /** Creates a load. Records have at least eight bytes, which contain the time at which each was due. */
     public EmbeddedLatencyLoad(EmbeddedTopic topic, int recordBytes, boolean isOneInFlight, RandomGenerator random) {
+        this(topic, Compression.NONE, RecordContents.ofSize(recordBytes, random), isOneInFlight);
+    }
+
+    /** Creates a load with the given records. The first eight bytes of each value are replaced. */
+    public EmbeddedLatencyLoad(
+            EmbeddedTopic topic, Compression compression, RecordContents contents, boolean isOneInFlight) {
         this.topic = topic;
         this.isOneInFlight = isOneInFlight;
-        this.payload = new RecordValues(Math.max(recordBytes, Long.BYTES), random);
+        this.contents = contents;
+        builder.compression(compression);
     }
 
     @Override
@@ -60,10 +69,13 @@ public final class EmbeddedLatencyLoad implements Load {
     }
 
     private void send(long index, long dueNs, Meter meter) {
-        byte[] value = DueTimes.withDueNs(payload.value(index), dueNs);
+        byte[] key = contents.keys().key(index);
+        byte[] value = DueTimes.withDueNs(contents.values().value(index), dueNs);
         builder.begin(ByteBuffer.allocate(value.length + 2 * BatchView.HEADER_BYTES));
-        builder.append(System.currentTimeMillis(), (byte[]) null, value);
-        int partition = (int) (index % topic.partitions());
+        builder.append(System.currentTimeMillis(), key, value);
+        int partition = key == null
+                ? (int) (index % topic.partitions())
+                : PartitionHash.partition(key, 0, key.length, topic.partitions());
         topic.client().appendAsync(topic.name(), partition, builder.build()).whenComplete((offset, failure) -> {
             if (failure != null) {
                 meter.onFailed(failure);
@@ -93,7 +105,8 @@ public final class EmbeddedLatencyLoad implements Load {
                     cursor.open(batch);
                     while (cursor.next()) {
                         times.onArrived(
-                                cursor.record().buffer().getLong(cursor.record().valuePosition()));
+                                cursor.record().buffer().getLong(cursor.record().valuePosition()),
+                                cursor.record().valueBytes());
                     }
                 }
             }

@@ -5,7 +5,7 @@
  *   EmbeddedTopic (a broker and its topic) ─► EmbeddedProduceLoad │ EmbeddedConsumeLoad │ EmbeddedLatencyLoad
  * </pre>
  *
- * The measuring thread encodes and appends records. Completions run on the broker's threads, where they only release
+ * The threads of the producers encode and append records. Completions run on the broker's threads, where they only release
  * buffers and update the {@code Meter}.
  */
 @NullMarked

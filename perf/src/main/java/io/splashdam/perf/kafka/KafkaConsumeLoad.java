@@ -5,17 +5,22 @@ import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.measure.Meter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads a topic from its beginning. The latency of a record is the duration of the poll that returned it. */
 public final class KafkaConsumeLoad implements Load {
+    /** How many records a poll returns by default. */
+    public static final int MAX_POLL_RECORDS = 5_000;
+
     private static final long IDLE_TIMEOUT_NS = 15_000_000_000L;
 
     private final KafkaTopic topic;
@@ -24,13 +29,24 @@ public final class KafkaConsumeLoad implements Load {
 
     /** Creates a load and connects its consumer. */
     public KafkaConsumeLoad(KafkaTopic topic) {
+        this(topic, MAX_POLL_RECORDS, 0);
+    }
+
+    /**
+     * Creates a load with a limited prefetch, and connects its consumer.
+     *
+     * @param fetchBytes the maximum size of the records in a fetch response; 0 for the client's defaults
+     */
+    public KafkaConsumeLoad(KafkaTopic topic, int maxPollRecords, int fetchBytes) {
         this.topic = topic;
-        this.partitions = IntStream.range(0, topic.partitions())
-                .mapToObj(partition -> new TopicPartition(topic.name(), partition))
-                .toList();
-        var config = topic.connect()
-                .clientConfig(
-                        Map.of("enable.auto.commit", false, "enable.metrics.push", "false", "max.poll.records", 5_000));
+        this.partitions = topic.topicPartitions();
+        Map<String, Object> defaults = new HashMap<>(Map.of(
+                "enable.auto.commit", false, "enable.metrics.push", "false", "max.poll.records", maxPollRecords));
+        if (fetchBytes > 0) {
+            defaults.put("fetch.max.bytes", fetchBytes);
+            defaults.put("max.partition.fetch.bytes", fetchBytes);
+        }
+        var config = topic.connect().clientConfig(defaults);
         this.consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(partitions);
     }
@@ -46,30 +62,42 @@ public final class KafkaConsumeLoad implements Load {
     }
 
     @Override
+    public long requests() {
+        return ClientMetrics.total(consumer.metrics(), "consumer-fetch-manager-metrics", "fetch-total");
+    }
+
+    /** Reads up to the end offsets, because transaction markers and compaction leave offsets without records. */
+    @Override
     public void run(LoadPlan loadPlan, Meter meter) throws LoadFailure {
         consumer.seekToBeginning(partitions);
-        long available = consumer.endOffsets(partitions).values().stream()
-                        .mapToLong(Long::longValue)
-                        .sum()
-                - consumer.beginningOffsets(partitions).values().stream()
-                        .mapToLong(Long::longValue)
-                        .sum();
+        Map<TopicPartition, Long> unreached = new HashMap<>(consumer.endOffsets(partitions));
+        unreached.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
         long startNs = System.nanoTime();
-        long polledNs = startNs;
         long lastNs = startNs;
-        for (long read = 0; read < available && !loadPlan.isFinished(read, lastNs - startNs); ) {
-            var records = consumer.poll(Duration.ofMillis(200));
+        while (!unreached.isEmpty() && !loadPlan.isFinished(meter.records(), lastNs - startNs)) {
+            long polledNs = System.nanoTime();
+            ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(200));
             long nowNs = System.nanoTime();
-            if (!records.isEmpty()) {
-                meter.onCompleted(records.count(), nowNs - polledNs);
-                read += records.count();
+            if (!records.nextOffsets().isEmpty()) {
+                meter.onCompleted(records.count(), valueBytes(records), nowNs - polledNs);
+                records.nextOffsets()
+                        .forEach((partition, next) ->
+                                unreached.computeIfPresent(partition, (key, end) -> next.offset() >= end ? null : end));
                 lastNs = nowNs;
             } else if (nowNs - lastNs > IDLE_TIMEOUT_NS) {
                 throw new LoadFailure(
-                        "received only " + read + " of " + available + " records", new TimeoutException());
+                        "received " + meter.records() + " records, but did not reach the offsets " + unreached,
+                        new TimeoutException());
             }
-            polledNs = nowNs;
         }
+    }
+
+    private static long valueBytes(ConsumerRecords<byte[], byte[]> records) {
+        long bytes = 0;
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            bytes += Math.max(0, record.serializedValueSize());
+        }
+        return bytes;
     }
 
     @Override

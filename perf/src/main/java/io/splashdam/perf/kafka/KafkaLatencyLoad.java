@@ -4,13 +4,12 @@ import io.splashdam.perf.load.DueTimes;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.load.RecordValues;
+import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Meter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -29,7 +28,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class KafkaLatencyLoad implements Load {
     private final KafkaTopic topic;
     private final boolean isOneInFlight;
-    private final RecordValues payload;
+    private final RecordContents contents;
     private final Producer<byte[], byte[]> producer;
     private final Consumer<byte[], byte[]> consumer;
 
@@ -43,9 +42,15 @@ public final class KafkaLatencyLoad implements Load {
             int recordBytes,
             boolean isOneInFlight,
             RandomGenerator random) {
+        this(topic, settings, RecordContents.ofSize(recordBytes, random), isOneInFlight);
+    }
+
+    /** Creates a load with the given records. The first eight bytes of each value are replaced. */
+    public KafkaLatencyLoad(
+            KafkaTopic topic, ProducerSettings settings, RecordContents contents, boolean isOneInFlight) {
         this.topic = topic;
         this.isOneInFlight = isOneInFlight;
-        this.payload = new RecordValues(Math.max(recordBytes, Long.BYTES), random);
+        this.contents = contents;
         this.producer = new KafkaProducer<>(
                 topic.connect().clientConfig(settings.withoutLinger().asConfig()),
                 new ByteArraySerializer(),
@@ -54,9 +59,7 @@ public final class KafkaLatencyLoad implements Load {
                 topic.connect().clientConfig(Map.of("enable.auto.commit", false, "enable.metrics.push", "false")),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
-        List<TopicPartition> partitions = IntStream.range(0, topic.partitions())
-                .mapToObj(partition -> new TopicPartition(topic.name(), partition))
-                .toList();
+        List<TopicPartition> partitions = topic.topicPartitions();
         consumer.assign(partitions);
         consumer.seekToEnd(partitions);
         partitions.forEach(consumer::position);
@@ -78,7 +81,10 @@ public final class KafkaLatencyLoad implements Load {
         var reading = new Thread(() -> read(times, meter), "perf-consumer");
         reading.start();
         times.sendAll((index, dueNs) -> producer.send(
-                new ProducerRecord<>(topic.name(), DueTimes.withDueNs(payload.value(index), dueNs)),
+                new ProducerRecord<>(
+                        topic.name(),
+                        contents.keys().key(index),
+                        DueTimes.withDueNs(contents.values().value(index), dueNs)),
                 (metadata, failure) -> {
                     if (failure != null) {
                         meter.onFailed(failure);
@@ -94,7 +100,7 @@ public final class KafkaLatencyLoad implements Load {
         try {
             while (!meter.hasFailed()) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(200))) {
-                    times.onArrived(DueTimes.readDueNs(record.value()));
+                    times.onArrived(DueTimes.readDueNs(record.value()), record.value().length);
                 }
             }
         } catch (WakeupException e) {

@@ -1,31 +1,61 @@
 package io.splashdam.perf.kafka;
 
 import io.splashdam.perf.load.Load;
+import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.load.PreciseWait;
-import io.splashdam.perf.load.RecordValues;
+import io.splashdam.perf.load.RecordContents;
+import io.splashdam.perf.load.Schedule;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.perf.measure.Pace;
+import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 
-/** Sends records. The latency of each counts from when it was due until it is acknowledged. */
+/**
+ * Sends records. The latency of each counts from when it was due until it is acknowledged. This also holds in a
+ * transaction, where a commit delays only the records that become due while it lasts.
+ */
 public final class KafkaProduceLoad implements Load {
     private final KafkaTopic topic;
-    private final RecordValues payload;
-    private final Producer<byte[], byte[]> producer;
+    private final RecordContents contents;
+    private final ProducerPlan plan;
+    private final Producers producers;
 
-    /** Creates a load and connects its producer. */
+    /** Null unless the broker sends no acknowledgements. */
+    private final @Nullable EndOffsets endOffsets;
+
+    /** Creates a load with one producer and records without keys, and connects the producer. */
     public KafkaProduceLoad(KafkaTopic topic, ProducerSettings settings, int recordBytes, RandomGenerator random) {
+        this(
+                topic,
+                settings,
+                RecordContents.ofSize(recordBytes, random),
+                ProducerPlan.SINGLE,
+                Producers.connect(topic, settings, 1));
+    }
+
+    private KafkaProduceLoad(
+            KafkaTopic topic,
+            ProducerSettings settings,
+            RecordContents contents,
+            ProducerPlan plan,
+            Producers producers) {
         this.topic = topic;
-        this.payload = new RecordValues(recordBytes, random);
-        this.producer = new KafkaProducer<>(
-                topic.connect().clientConfig(settings.asConfig()),
-                new ByteArraySerializer(),
-                new ByteArraySerializer());
+        this.contents = contents;
+        this.plan = plan;
+        this.producers = producers;
+        this.endOffsets = settings.acks().equals("0") ? new EndOffsets(topic) : null;
+    }
+
+    /** Creates a load and connects its producers. */
+    public static KafkaProduceLoad of(
+            KafkaTopic topic, ProducerSettings settings, RecordContents contents, ProducerPlan plan)
+            throws LoadFailure {
+        Producers producers = plan.transactionMs() > 0
+                ? Producers.transactional(topic, settings, plan.count())
+                : Producers.connect(topic, settings, plan.count());
+        return new KafkaProduceLoad(topic, settings, contents, plan, producers);
     }
 
     @Override
@@ -39,35 +69,94 @@ public final class KafkaProduceLoad implements Load {
     }
 
     @Override
-    public void run(LoadPlan loadPlan, Meter meter) {
-        long startNs = System.nanoTime();
-        var pace = new Pace(startNs, loadPlan.ratePerSecond());
-        for (long i = 0; !meter.hasFailed(); i++) {
-            long nowNs = System.nanoTime();
-            if (loadPlan.isFinished(i, Math.max(nowNs, pace.dueNs(i, nowNs)) - startNs)) {
-                break;
-            }
-            long dueNs = pace.dueNs(i, nowNs);
-            if (dueNs > nowNs) {
-                PreciseWait.until(dueNs);
-            }
-            send(payload.value(i), dueNs, meter);
-        }
-        producer.flush();
+    public long requests() {
+        return producers.requests();
     }
 
-    private void send(byte[] value, long dueNs, Meter meter) {
-        producer.send(new ProducerRecord<>(topic.name(), value), (metadata, failure) -> {
-            if (failure == null) {
-                meter.onCompleted(1, System.nanoTime() - dueNs);
-            } else {
-                meter.onFailed(failure);
+    @Override
+    public void run(LoadPlan loadPlan, Meter meter) {
+        long before = endOffsets == null ? 0 : endOffsets.sum();
+        try {
+            Schedule.run(
+                    loadPlan, meter, producers.all().stream().map(Sender::new).toList());
+            if (endOffsets != null && !meter.hasFailed()) {
+                endOffsets.await(before + meter.records());
             }
-        });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (LoadFailure e) {
+            meter.onFailed(e);
+        }
+    }
+
+    /** Sends the records of one producer in one run. */
+    private final class Sender implements Schedule.Producer {
+        private final Producer<byte[], byte[]> producer;
+        private final @Nullable Semaphore inFlight = plan.maxInFlight() == 0 ? null : new Semaphore(plan.maxInFlight());
+
+        Sender(Producer<byte[], byte[]> producer) {
+            this.producer = producer;
+        }
+
+        @Override
+        public void sendAll(Schedule schedule) throws InterruptedException {
+            while (awaitNext(schedule)) {
+                if (plan.transactionMs() > 0) {
+                    sendTransaction(schedule);
+                } else {
+                    send(schedule);
+                }
+            }
+            producer.flush();
+        }
+
+        private boolean awaitNext(Schedule schedule) throws InterruptedException {
+            if (inFlight != null) {
+                inFlight.acquire();
+            }
+            if (schedule.awaitNext()) {
+                return true;
+            }
+            release();
+            return false;
+        }
+
+        private void sendTransaction(Schedule schedule) throws InterruptedException {
+            long endNs = System.nanoTime() + plan.transactionMs() * 1_000_000L;
+            producer.beginTransaction();
+            do {
+                send(schedule);
+            } while (Math.max(System.nanoTime(), schedule.nextDueNs()) < endNs && awaitNext(schedule));
+            Producers.commit(producer);
+        }
+
+        private void send(Schedule schedule) {
+            Meter meter = schedule.meter();
+            long dueNs = schedule.dueNs();
+            byte[] value = contents.values().value(schedule.index());
+            var record = new ProducerRecord<>(topic.name(), contents.keys().key(schedule.index()), value);
+            producer.send(record, (metadata, failure) -> {
+                if (failure == null) {
+                    meter.onCompleted(1, value.length, System.nanoTime() - dueNs);
+                } else {
+                    meter.onFailed(failure);
+                }
+                release();
+            });
+        }
+
+        private void release() {
+            if (inFlight != null) {
+                inFlight.release();
+            }
+        }
     }
 
     @Override
     public void close() {
-        producer.close();
+        producers.close();
+        if (endOffsets != null) {
+            endOffsets.close();
+        }
     }
 }

@@ -1,10 +1,34 @@
 package io.splashdam.perf.kafka;
 
+import io.splashdam.record.BatchBuilder;
+import io.splashdam.record.BatchView;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the producer settings that the options of a load determine. All others have Kafka's defaults. */
 public record ProducerSettings(String acks, String compression, int batchBytes, int lingerMs) {
+    /** Long enough for a batch to become full at all but the lowest rates. */
+    private static final int LINGER_UNTIL_FULL_MS = 1_000;
+
+    /**
+     * Returns settings with which each batch contains this number of records, if they are not compressed. With one
+     * partition, so does each request.
+     *
+     * @param key like the keys of all records in size; null if they have none
+     * @param value like the values of all records in size
+     */
+    public ProducerSettings withRecordsPerBatch(int records, byte @Nullable [] key, byte[] value) {
+        var builder = new BatchBuilder();
+        builder.begin(ByteBuffer.allocate(BatchView.HEADER_BYTES));
+        for (int i = 0; i <= records; i++) {
+            builder.append(0, key, value);
+        }
+        // One more record just does not fit. The remaining bytes allow for timestamps that differ.
+        return new ProducerSettings(
+                acks, compression, builder.sizeBytes() - 1, records == 1 ? 0 : LINGER_UNTIL_FULL_MS);
+    }
 
     Map<String, Object> asConfig() {
         var config = new LinkedHashMap<String, Object>();

@@ -1,8 +1,8 @@
 package io.splashdam.perf.load;
 
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.perf.measure.Pace;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,16 +40,9 @@ public final class DueTimes {
 
     /** Sends all records of the plan, each when it is due. */
     public void sendAll(Sender sender) throws LoadFailure, InterruptedException {
-        long startNs = System.nanoTime();
-        var pace = new Pace(startNs, isOneInFlight ? 0 : loadPlan.ratePerSecond());
-        for (long i = 0; !meter.hasFailed(); i++) {
-            long nowNs = System.nanoTime();
-            long dueNs = pace.dueNs(i, nowNs);
-            if (loadPlan.isFinished(i, Math.max(nowNs, dueNs) - startNs)) {
-                break;
-            }
-            PreciseWait.until(dueNs);
-            sender.send(i, dueNs);
+        var schedule = new Schedule(isOneInFlight ? loadPlan.atRate(0) : loadPlan, meter);
+        while (schedule.awaitNext()) {
+            sender.send(schedule.index(), schedule.dueNs());
             sent++;
             if (isOneInFlight) {
                 awaitAll();
@@ -73,14 +66,14 @@ public final class DueTimes {
     }
 
     /** Reports that a record has arrived. Called by any thread. */
-    public void onArrived(long dueNs) {
-        meter.onCompleted(1, System.nanoTime() - dueNs);
+    public void onArrived(long dueNs, int valueBytes) {
+        meter.onCompleted(1, valueBytes, System.nanoTime() - dueNs);
         arrivals.release();
     }
 
-    /** Returns a copy of the value whose first eight bytes are the given time. */
+    /** Returns a copy of the value whose first eight bytes are the given time. A shorter value is extended. */
     public static byte[] withDueNs(byte[] value, long dueNs) {
-        byte[] stamped = value.clone();
+        byte[] stamped = Arrays.copyOf(value, Math.max(value.length, Long.BYTES));
         ByteBuffer.wrap(stamped).putLong(0, dueNs);
         return stamped;
     }

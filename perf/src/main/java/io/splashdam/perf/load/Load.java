@@ -13,6 +13,11 @@ public interface Load extends AutoCloseable {
     /** Returns the durability of the topic: {@code fsync} or {@code os}. */
     String durability();
 
+    /** Returns how many requests the clients have sent so far according to their metrics, or 0 if they are not counted. */
+    default long requests() {
+        return 0;
+    }
+
     /** Runs the plan. Returns when all records are completed, or when the meter has recorded a failure. */
     void run(LoadPlan loadPlan, Meter meter) throws Exception;
 

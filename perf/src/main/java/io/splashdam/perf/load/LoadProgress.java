@@ -5,8 +5,9 @@ import java.io.PrintStream;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 
-/** Prints a line with the progress to standard error every two seconds, in a thread of its own. */
+/** Prints the rate and the latencies of the last two seconds to standard error, in a thread of its own. */
 final class LoadProgress implements AutoCloseable {
     private static final long INTERVAL_S = 2;
 
@@ -36,7 +37,15 @@ final class LoadProgress implements AutoCloseable {
 
     private void print() {
         long records = meter.records();
-        out.printf("%s %,d records, %,d/s%n", label, records, (records - lastRecords) / INTERVAL_S);
+        Histogram us = meter.recentLatenciesUs();
+        out.printf(
+                "%s %,d records, %,d/s, p50 %,d us, p99 %,d us, max %,d us%n",
+                label.strip(),
+                records,
+                (records - lastRecords) / INTERVAL_S,
+                us.getValueAtPercentile(50),
+                us.getValueAtPercentile(99),
+                us.getMaxValue());
         lastRecords = records;
     }
 

@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.HdrHistogram.Histogram;
 
 /**
  * Runs a load: first a warm-up, then one or more measured runs. If there are several, the result contains the medians.
@@ -17,6 +18,7 @@ public final class Measurement {
     private final int runs;
     private final OptionalLong brokerPid;
     private final PrintStream progress;
+    private final Histogram latenciesUs = new Histogram(3);
 
     /**
      * Creates a measurement.
@@ -45,7 +47,13 @@ public final class Measurement {
         return runs == 1 ? all.get(0) : Figures.median(List.copyOf(all));
     }
 
+    /** Returns the latencies of all measured runs so far, in microseconds. */
+    public Histogram latenciesUs() {
+        return latenciesUs.copy();
+    }
+
     private Figures measured(Load load, String label) throws Exception {
+        long requestsBefore = load.requests();
         ProcessFigures clientBefore = ProcessFigures.ofThisProcess();
         ProcessFigures before = broker(clientBefore);
         long startNs = System.nanoTime();
@@ -55,7 +63,8 @@ public final class Measurement {
         ProcessFigures after = broker(clientAfter);
         var usage = new Figures.Usage(before, after, clientAfter.cpuNs() - clientBefore.cpuNs(), seconds);
         var subject = new Figures.Subject(load.name(), load.durability(), loadPlan.recordBytes());
-        Figures figures = Figures.of(subject, meter, usage);
+        Figures figures = Figures.of(subject, meter, usage, load.requests() - requestsBefore);
+        latenciesUs.add(meter.latenciesUs());
         progress.printf(
                 "%s: %s%,d records, %,.0f/s, p50 %d us, p99 %d us%n",
                 load.name(), label, figures.records(), figures.recordsPerS(), figures.p50Us(), figures.p99Us());

@@ -6,7 +6,8 @@
  *                                  └─► LoadProgress on stderr
  * </pre>
  *
- * Any thread may update the {@code Meter} of a run. The measuring thread owns everything else.
+ * Any thread may update the {@code Meter} of a run. Each producer has a thread, which owns its {@code Schedule}. The
+ * measuring thread owns everything else.
  */
 @NullMarked
 package io.splashdam.perf.load;

@@ -17,6 +17,8 @@ import org.HdrHistogram.Histogram;
  * @param rssMb resident memory at the end, of the same process as {@code cpuSPerMillion}
  * @param deviceBytes bytes that this process has written to block devices
  * @param deviceBytesPerByte {@code deviceBytes} per byte of payload
+ * @param recordsPerRequest records for each request that the clients have counted in their metrics; 0 if the load does
+ *     not count requests
  */
 public record Figures(
         String name,
@@ -35,6 +37,7 @@ public record Figures(
         double rssMb,
         long deviceBytes,
         double deviceBytesPerByte,
+        double recordsPerRequest,
         int runs) {
 
     /** Describes what was measured. */
@@ -45,10 +48,15 @@ public record Figures(
 
     /** Calculates the result of one run. */
     public static Figures of(Subject subject, Meter meter, Usage usage) {
+        return of(subject, meter, usage, 0);
+    }
+
+    /** Calculates the result of one run, in which the clients have sent this number of requests. */
+    public static Figures of(Subject subject, Meter meter, Usage usage, long requests) {
         Histogram us = meter.latenciesUs();
         long records = meter.records();
         double millions = Math.max(records, 1) / 1e6;
-        double payloadBytes = (double) records * subject.recordBytes();
+        double payloadBytes = meter.valueBytes() > 0 ? meter.valueBytes() : (double) records * subject.recordBytes();
         long written = usage.after().writtenBytes() - usage.before().writtenBytes();
         return new Figures(
                 subject.name(),
@@ -67,6 +75,7 @@ public record Figures(
                 rounded(usage.after().residentBytes() / 1e6),
                 written,
                 payloadBytes == 0 ? 0 : rounded(written / payloadBytes),
+                requests == 0 ? 0 : rounded((double) records / requests),
                 1);
     }
 
@@ -90,6 +99,7 @@ public record Figures(
                 middle(runs, Figures::rssMb),
                 middle(runs, Figures::deviceBytes),
                 middle(runs, Figures::deviceBytesPerByte),
+                middle(runs, Figures::recordsPerRequest),
                 runs.size());
     }
 

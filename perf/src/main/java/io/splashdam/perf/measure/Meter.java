@@ -13,6 +13,8 @@ public final class Meter {
 
     private final Recorder latencies = new Recorder(HIGHEST_US, DIGITS);
     private final LongAdder records = new LongAdder();
+    private final LongAdder valueBytes = new LongAdder();
+    private final Histogram total = new Histogram(HIGHEST_US, DIGITS);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
     /**
@@ -24,6 +26,12 @@ public final class Meter {
         long latencyUs = Math.max(0, Math.min(HIGHEST_US, latencyNs / 1_000));
         latencies.recordValueWithCount(latencyUs, count);
         records.add(count);
+    }
+
+    /** Adds completed records, and the total size of their values. */
+    public void onCompleted(long count, long bytes, long latencyNs) {
+        valueBytes.add(bytes);
+        onCompleted(count, latencyNs);
     }
 
     /** Records a failure, after which the load stops. Only the first failure is kept. */
@@ -46,8 +54,21 @@ public final class Meter {
         return records.sum();
     }
 
-    /** Returns the latencies of all records in microseconds. Call it once, at the end. */
-    public Histogram latenciesUs() {
-        return latencies.getIntervalHistogram();
+    /** Returns the size of the completed values so far, or 0 if the load does not report it. */
+    public long valueBytes() {
+        return valueBytes.sum();
+    }
+
+    /** Returns the latencies in microseconds since the previous call of this method or of {@link #latenciesUs}. */
+    public synchronized Histogram recentLatenciesUs() {
+        Histogram recent = latencies.getIntervalHistogram();
+        total.add(recent);
+        return recent;
+    }
+
+    /** Returns the latencies of all records so far in microseconds. */
+    public synchronized Histogram latenciesUs() {
+        recentLatenciesUs();
+        return total.copy();
     }
 }

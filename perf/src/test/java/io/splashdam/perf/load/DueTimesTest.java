@@ -12,7 +12,7 @@ class DueTimesTest {
         var meter = new Meter();
         var times = new DueTimes(new LoadPlan(100, Long.MAX_VALUE, 100_000, 8), meter, false);
 
-        times.sendAll((index, dueNs) -> times.onArrived(DueTimes.readDueNs(DueTimes.withDueNs(new byte[8], dueNs))));
+        times.sendAll((index, dueNs) -> times.onArrived(DueTimes.readDueNs(DueTimes.withDueNs(new byte[8], dueNs)), 8));
         times.awaitAll();
 
         assertThat(meter.records()).isEqualTo(100);
@@ -26,7 +26,7 @@ class DueTimesTest {
 
         times.sendAll((index, dueNs) -> {
             arrivedBefore.add(meter.records());
-            new Thread(() -> times.onArrived(dueNs)).start();
+            new Thread(() -> times.onArrived(dueNs, 8)).start();
         });
 
         assertThat(arrivedBefore).containsExactly(0L, 1L, 2L, 3L, 4L);

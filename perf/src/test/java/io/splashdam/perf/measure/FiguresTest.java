@@ -17,7 +17,7 @@ class FiguresTest {
                         + "\"seconds\":10.0,\"records_per_s\":100.0,\"mb_per_s\":0.01,\"p50_us\":5,\"p95_us\":5,"
                         + "\"p99_us\":5,\"p999_us\":5,\"max_us\":5,\"cpu_s_per_million\":2000.0,"
                         + "\"client_cpu_s_per_million\":500.0,\"rss_mb\":60.0,\"device_bytes\":220000,"
-                        + "\"device_bytes_per_byte\":2.2,\"runs\":1}");
+                        + "\"device_bytes_per_byte\":2.2,\"records_per_request\":0.0,\"runs\":1}");
     }
 
     @Test
