@@ -356,6 +356,14 @@ final class BrokerSettings {
             1024,
             NO_LIMIT,
             "The maximum size of the records in a fetch response, even if the client requests more."));
+    static final Setting FETCH_SENDFILE_MIN_BYTES = add(Setting.int32(
+            "fetch.sendfile.min.bytes",
+            BYTES,
+            "65536",
+            0,
+            NO_LIMIT,
+            "From this size, the records of a partition in a fetch response are sent with sendfile instead of being"
+                    + " copied. Records beyond the first 4 MiB of copies in a response are always sent this way."));
     static final Setting FETCH_SESSION_SLOTS = add(Setting.int32(
             "max.incremental.fetch.session.cache.slots",
             NONE,

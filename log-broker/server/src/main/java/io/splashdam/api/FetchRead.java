@@ -277,14 +277,15 @@ final class FetchRead {
     private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
         List<NodeEndpoint> endpoints = new ArrayList<>();
         int copiedBytes = 0;
+        int sendfileMinBytes = context.config().fetch().sendfileMinBytes();
         for (int i = 0; i < replicas.length; i++) {
             PartitionRead read = reads.get(i);
             Partition partition = replicas[i];
             if (throttle != null && partition != null) {
                 throttle.onSent(partition, wanted.get(i).fetchOffset(), read.bytes());
             }
-            boolean mayCopy = copiedBytes < MAX_COPIED_BYTES;
-            copiedBytes += mayCopy && read.isSmall() ? read.bytes() : 0;
+            boolean mayCopy = copiedBytes < MAX_COPIED_BYTES && read.bytes() < sendfileMinBytes;
+            copiedBytes += mayCopy ? read.bytes() : 0;
             FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);
             timedRequest.error(response.error());
             if (response.error() == ErrorCode.FENCED_LEADER_EPOCH

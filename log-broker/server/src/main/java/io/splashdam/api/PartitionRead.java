@@ -25,12 +25,6 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the event loop that reads. The slice is released by {@link #toResponse} or {@link #release}.
  */
 final class PartitionRead {
-    /**
-     * Slices of at least this size are sent by the kernel (sendfile). For smaller ones, a copy costs less than two more
-     * system calls.
-     */
-    static final int SENDFILE_MIN_BYTES = 64 << 10;
-
     private static final Logger log = LoggerFactory.getLogger(PartitionRead.class);
 
     private final FetchedPartition response;
@@ -150,18 +144,10 @@ final class PartitionRead {
     }
 
     /**
-     * Returns whether there are so few records that copying them is faster. Records of an in-memory log are always
-     * copied.
-     */
-    boolean isSmall() {
-        return bytes() < SENDFILE_MIN_BYTES;
-    }
-
-    /**
      * Returns the partition's part of the response, with the records and the current offsets. Releases the slice or
      * hands it over to the response.
      *
-     * @param mayCopy if false, even a small slice is sent by the kernel
+     * @param mayCopy if false, the kernel sends the records (sendfile). Those of an in-memory log are always copied.
      */
     FetchedPartition toResponse(boolean mayCopy, boolean isForConsumer) {
         Partition from = partition;
@@ -192,7 +178,7 @@ final class PartitionRead {
             return;
         }
         FileChannel file = records.file().channel();
-        if (file != null && !(mayCopy && isSmall())) {
+        if (file != null && !mayCopy) {
             response.add(file, records.position(), records.bytes(), records::release);
             slice = null;
             return;
