@@ -86,7 +86,7 @@ final class KeyTimeIndex {
             bucket.begin(number);
         }
         long before = bucket.sizeBytes();
-        bucket.add(StoreCache.hash(key, at, length), key, at, length, timeMs, second, isUnique);
+        bucket.add(KeyBytes.hash(key, at, length), key, at, length, timeMs, second, isUnique);
         bytes += bucket.sizeBytes() - before;
         while (bytes > maxBytes) {
             dropOldest();
@@ -113,7 +113,7 @@ final class KeyTimeIndex {
         TimeBucket bucket = bucket(timeMs / bucketMs);
         if (bucket != null) {
             long before = bucket.sizeBytes();
-            bucket.remove(StoreCache.hash(key, at, length), key, at, length, timeMs, second);
+            bucket.remove(KeyBytes.hash(key, at, length), key, at, length, timeMs, second);
             bytes += bucket.sizeBytes() - before;
         }
     }
@@ -123,7 +123,7 @@ final class KeyTimeIndex {
      * {@linkplain #covers covered}. The caller must set the slots.
      */
     void find(byte[] key, int at, int length, long fromMs, long toMs, SlotList into) {
-        int hash = StoreCache.hash(key, at, length);
+        int hash = KeyBytes.hash(key, at, length);
         long last = Math.min(latest, toMs / bucketMs);
         for (long number = Math.max(fromMs / bucketMs, latest - mask); number <= last; number++) {
             TimeBucket bucket = bucket(number);

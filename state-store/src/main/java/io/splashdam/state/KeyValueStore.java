@@ -352,6 +352,17 @@ public final class KeyValueStore {
     }
 
     /**
+     * Finds the slots of many keys like {@link #slot}. This is faster if the entries do not fit into the processor's
+     * cache; see "Embedded topologies" in docs/performance-notes.md.
+     *
+     * @param bytes the array in which all keys lie
+     * @param into receives the slot of each key
+     */
+    public void slots(byte[] bytes, int[] at, int[] lengths, int count, int[] into) {
+        cache.slots(bytes, at, lengths, count, into);
+    }
+
+    /**
      * Loads the values of all slots that are not on the heap yet. There is one lookup for every {@value
      * #MULTI_GET_KEYS} keys.
      */

@@ -1,8 +1,5 @@
 package io.splashdam.state;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -51,7 +48,8 @@ final class StoreCache {
     /** The size of an entry without its key and value: its share of the table and of the fields. */
     private static final int ENTRY_BYTES = (Integer.BYTES << SLOT_SHIFT) + 2 * Long.BYTES + Integer.BYTES;
 
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    /** So many entries are read ahead at a time. They fit into the first-level cache of a processor. */
+    private static final int READ_AHEAD_ENTRIES = 128;
 
     private long[] table;
     private int[] fields;
@@ -70,6 +68,10 @@ final class StoreCache {
     private boolean keepsCommittedValues;
     private int[] unknown = new int[64];
     private int unknownCount;
+
+    /** The sum of what has been read ahead. Without it, the compiler would remove these reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int readAheadSum;
 
     StoreCache() {
         this(2 * FIRST_SLOTS, FIRST_SLOTS << SLOT_SHIFT, FIRST_ARENA_BYTES);
@@ -91,7 +93,51 @@ final class StoreCache {
      * #unknownSlot}.
      */
     int slot(byte[] bytes, int at, int length) {
-        int hash = hash(bytes, at, length);
+        return slot(KeyBytes.hash(bytes, at, length), bytes, at, length);
+    }
+
+    /** Implements {@link KeyValueStore#slots}. */
+    void slots(byte[] bytes, int[] at, int[] lengths, int count, int[] into) {
+        int[] candidates = new int[Math.min(count, READ_AHEAD_ENTRIES)];
+        for (int from = 0; from < count; from += READ_AHEAD_ENTRIES) {
+            int end = Math.min(count, from + READ_AHEAD_ENTRIES);
+            for (int i = from; i < end; i++) {
+                into[i] = KeyBytes.hash(bytes, at[i], lengths[i]);
+            }
+            int mask = table.length - 1;
+            for (int i = from; i < end; i++) {
+                candidates[i - from] = Math.max(0, (int) table[into[i] & mask] - 1);
+            }
+            readAhead(candidates, 0, end - from);
+            for (int i = from; i < end; i++) {
+                into[i] = slot(into[i], bytes, at[i], lengths[i]);
+            }
+        }
+    }
+
+    /**
+     * Reads the fields, keys and values of some slots, so that they are in the processor's cache when they are used.
+     * The reads of each loop are independent of each other, so the processor waits for many of them at the same time.
+     * See "Embedded topologies" in docs/performance-notes.md.
+     */
+    private void readAhead(int[] of, int from, int end) {
+        if (used == 0) {
+            return;
+        }
+        int sum = 0;
+        for (int i = from; i < end; i++) {
+            sum += fields[(of[i] << SLOT_SHIFT) + KEY_AT] + fields[(of[i] << SLOT_SHIFT) + BEFORE_LENGTH];
+        }
+        int last = used - 1;
+        for (int i = from; i < end; i++) {
+            int fieldsAt = of[i] << SLOT_SHIFT;
+            sum += arena[Math.min(last, fields[fieldsAt + KEY_AT])]
+                    + arena[Math.min(last, fields[fieldsAt + VALUE_AT] + Long.BYTES)];
+        }
+        readAheadSum = sum;
+    }
+
+    private int slot(int hash, byte[] bytes, int at, int length) {
         int mask = table.length - 1;
         int probe = hash & mask;
         for (long entry = table[probe]; entry != 0; entry = table[probe]) {
@@ -107,7 +153,7 @@ final class StoreCache {
 
     /** Returns the slot of a key, or -1 if it has none. Does not create a slot. */
     int find(byte[] bytes, int at, int length) {
-        int hash = hash(bytes, at, length);
+        int hash = KeyBytes.hash(bytes, at, length);
         int mask = table.length - 1;
         int probe = hash & mask;
         for (long entry = table[probe]; entry != 0; entry = table[probe]) {
@@ -123,8 +169,7 @@ final class StoreCache {
     private boolean isKey(int slot, byte[] bytes, int at, int length) {
         int fieldsAt = slot << SLOT_SHIFT;
         int from = fields[fieldsAt + KEY_AT];
-        return fields[fieldsAt + KEY_LENGTH] == length
-                && Arrays.equals(arena, from, from + length, bytes, at, at + length);
+        return fields[fieldsAt + KEY_LENGTH] == length && KeyBytes.areEqual(arena, from, bytes, at, length);
     }
 
     private int insert(int probe, int hash, byte[] bytes, int at, int length) {
@@ -312,7 +357,11 @@ final class StoreCache {
         return dirtyCount;
     }
 
+    /** Returns a dirty slot. Callers go through them in order, so the next ones are read ahead. */
     int dirtySlot(int index) {
+        if (index % READ_AHEAD_ENTRIES == 0) {
+            readAhead(dirty, index, Math.min(dirtyCount, index + READ_AHEAD_ENTRIES));
+        }
         return dirty[index];
     }
 
@@ -454,25 +503,5 @@ final class StoreCache {
                 table[probe] = entry;
             }
         }
-    }
-
-    /**
-     * Returns the hash of a key. It reads eight bytes at a time, and the rest byte by byte. Hashes are not stored, so
-     * the function may change.
-     */
-    static int hash(byte[] bytes, int at, int length) {
-        long hash = length * 0x9E3779B97F4A7C15L;
-        int i = at;
-        int end = at + length;
-        for (; i + Long.BYTES <= end; i += Long.BYTES) {
-            hash = (hash ^ (long) LONG.get(bytes, i)) * 0xFF51AFD7ED558CCDL;
-            hash ^= hash >>> 32;
-        }
-        long tail = 0;
-        for (; i < end; i++) {
-            tail = tail << 8 | (bytes[i] & 0xFF);
-        }
-        hash = (hash ^ tail) * 0xC4CEB9FE1A85EC53L;
-        return (int) (hash ^ hash >>> 32);
     }
 }

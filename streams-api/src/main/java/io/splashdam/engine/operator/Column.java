@@ -3,6 +3,7 @@ package io.splashdam.engine.operator;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
 import java.util.Arrays;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,14 @@ public final class Column {
     private static final int NULL = -1;
     private static final int OBJECT = -2;
 
+    /**
+     * After so many rows, the array of objects is replaced instead of being emptied. Garbage collectors have to track
+     * references from an old array to new objects; see "Embedded topologies" in docs/performance-notes.md.
+     */
+    private static final int MIN_RENEWED_ROWS = 512;
+
     private @Nullable Object[] objects;
+    private boolean hasObjects;
     private int[] at;
     private int[] length;
     private int count;
@@ -40,7 +48,12 @@ public final class Column {
 
     /** Removes all rows. */
     public void clear() {
-        Arrays.fill(objects, 0, count, null);
+        if (hasObjects && count >= MIN_RENEWED_ROWS) {
+            objects = new Object[objects.length];
+        } else if (hasObjects) {
+            Arrays.fill(objects, 0, count, null);
+        }
+        hasObjects = false;
         count = 0;
         own.clear();
     }
@@ -92,8 +105,15 @@ public final class Column {
     /** Adds an object, which is serialized only if its bytes are needed. It may be null. */
     public void addObject(@Nullable Object object) {
         int row = newRow();
-        objects[row] = object;
+        setObject(row, object);
         length[row] = object == null ? NULL : OBJECT;
+    }
+
+    private void setObject(int row, @Nullable Object object) {
+        if (object != null) {
+            objects[row] = object;
+            hasObjects = true;
+        }
     }
 
     /** Adds a slice of the borrowed bytes. */
@@ -108,8 +128,12 @@ public final class Column {
         int row = newRow();
         at[row] = own.size();
         length[row] = fromLength;
-        own.write(from, fromAt, fromLength);
-        bytes = own.array();
+        if (fromLength > 0) {
+            own.write(from, fromAt, fromLength);
+        }
+        if (bytes != own.array()) {
+            bytes = own.array();
+        }
     }
 
     /** Adds a row with a copy of the whole array, or a null row if the array is null. */
@@ -124,7 +148,7 @@ public final class Column {
     /** Adds a row of the column whose bytes are shared. */
     public void addRow(Column from, int row) {
         int to = newRow();
-        objects[to] = from.objects[row];
+        setObject(to, from.objects[row]);
         at[to] = from.at[row];
         length[to] = from.length[row];
     }
@@ -134,11 +158,38 @@ public final class Column {
         return length[row] == NULL;
     }
 
+    /** Returns true if any row is null. */
+    public boolean hasNull() {
+        for (int row = 0; row < count; row++) {
+            if (length[row] == NULL) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Returns true if the row has bytes that {@code wanted} would write in the same way, so that they can be copied.
      */
     public boolean hasBytes(int row, Codec<?> wanted) {
         return length[row] >= 0 && (serde == wanted || wanted.equals(serde));
+    }
+
+    /**
+     * Finds the slots of all rows in a store, if all of them {@linkplain #hasBytes have bytes} of {@code wanted}.
+     * Otherwise does nothing and returns false.
+     */
+    public boolean findSlots(KeyValueStore store, Codec<?> wanted, int[] into) {
+        if (count == 0 || !hasBytes(0, wanted)) {
+            return false;
+        }
+        for (int row = 1; row < count; row++) {
+            if (length[row] < 0) {
+                return false;
+            }
+        }
+        store.slots(bytes(), at, length, count, into);
+        return true;
     }
 
     /** Returns the array in which the slices lie. */
@@ -173,7 +224,7 @@ public final class Column {
                 throw new IllegalStateException("Expected a serde for a column of bytes, but found none");
             }
             object = read(serde, row);
-            objects[row] = object;
+            setObject(row, object);
         }
         return object;
     }
@@ -237,7 +288,7 @@ public final class Column {
 
     private void readNull(Codec<?> with, int row) {
         try {
-            objects[row] = with.deserializeNull();
+            setObject(row, with.deserializeNull());
             length[row] = objects[row] == null ? NULL : OBJECT;
         } catch (RuntimeException e) {
             throw new UnreadableRecord(with, 0, e);

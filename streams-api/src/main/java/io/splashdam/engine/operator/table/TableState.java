@@ -117,12 +117,17 @@ public final class TableState {
         }
         Column keys = in.keys();
         Column values = in.values();
+        boolean areFound = versions == null
+                && count > 1
+                && !(isValueNeeded && values.hasNull())
+                && keys.findSlots(store, keySerde, slots);
         for (int row = 0; row < count; row++) {
             streamTimeMs = Math.max(streamTimeMs, in.timestampMs(row));
-            boolean isDropped = keys.isNull(row) || (isValueNeeded && values.isNull(row));
-            slots[row] = isDropped ? -1 : slot(in, keys, row);
-            if (isDropped) {
+            if (keys.isNull(row) || (isValueNeeded && values.isNull(row))) {
+                slots[row] = -1;
                 taskProgress.recordDropped();
+            } else if (!areFound) {
+                slots[row] = slot(in, keys, row);
             }
         }
         store.load();
