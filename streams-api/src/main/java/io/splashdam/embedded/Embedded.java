@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * <p>Thread-safe.
  */
 public final class Embedded implements LogClient {
-    private static final long IDLE_COMMIT_INTERVAL_MS = 5;
+    private static final long IDLE_COMMIT_INTERVAL_MS = 0;
 
     private final LocalClient client;
 
@@ -126,8 +126,8 @@ public final class Embedded implements LogClient {
     }
 
     /**
-     * Returns a short interval for exactly-once processing. Its commit is one journal entry, which costs little more
-     * than the force that made the input durable.
+     * Returns no pause for exactly-once processing. Its commit is one journal entry, which costs little more than the
+     * force that made the input durable (ADR 58).
      */
     @Override
     public long idleCommitIntervalMs(ProcessingGuarantee guarantee, long busyIntervalMs) {

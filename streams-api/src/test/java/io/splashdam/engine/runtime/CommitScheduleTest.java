@@ -27,6 +27,16 @@ class CommitScheduleTest {
     }
 
     @Test
+    void withoutAnIdleIntervalOnlyAPendingCommitOrMoreInputDelaysACommit() {
+        CommitSchedule atOnce = new CommitSchedule(100, 0, 1_000);
+        assertThat(atOnce.isDue(1_000, true, false)).isTrue();
+        assertThat(atOnce.isDue(1_000, false, false)).isFalse();
+        assertThat(atOnce.isDue(1_000, true, true)).isFalse();
+        assertThat(atOnce.waitMs(1_000, false)).isZero();
+        assertThat(atOnce.waitMs(1_000, true)).isEqualTo(100);
+    }
+
+    @Test
     void waitForInputEndsWhenACommitIsDue() {
         assertThat(times.waitMs(1_002, false)).isEqualTo(3);
         assertThat(times.waitMs(1_002, true)).isEqualTo(98);
