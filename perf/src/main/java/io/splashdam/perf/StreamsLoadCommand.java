@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam perf streams --embedded data",
-            "  splashdam perf streams --embedded data --workload wordcount --records 2000000 --runs 5 -o json",
+            "  splashdam perf streams --embedded data --workload wordcount --warmup-runs 3 --runs 5 --app num.stream.threads=2",
             "  splashdam perf streams --embedded data --workload latency --rate 2000 --app commit.interval.ms=5"
         })
 final class StreamsLoadCommand implements Callable<Integer> {
@@ -61,6 +61,13 @@ final class StreamsLoadCommand implements Callable<Integer> {
 
     @Option(names = "--runs", paramLabel = "COUNT", description = "Number of runs. The result is the median run.")
     private int runs = 1;
+
+    @Option(
+            names = "--warmup-runs",
+            paramLabel = "COUNT",
+            description = "Number of runs before those that count (default: ${DEFAULT-VALUE}). The very first run is"
+                    + " reported as cold.")
+    private int warmUpRuns;
 
     @Option(names = "--app", paramLabel = "KEY=VALUE", description = "Setting of the application. Repeatable.")
     private Map<String, String> application = new LinkedHashMap<>();
@@ -96,6 +103,9 @@ final class StreamsLoadCommand implements Callable<Integer> {
         if (records < 0 || rate <= 0 || runs < 1) {
             throw CommandFailure.usage("a number is too small", "--records, --rate and --runs must be greater than 0");
         }
+        if (warmUpRuns < 0) {
+            throw CommandFailure.usage("--warmup-runs " + warmUpRuns + " is negative", "use 0 for no warm-up");
+        }
         Table table = new Table(
                 "WORKLOAD",
                 "GUARANTEE",
@@ -103,13 +113,15 @@ final class StreamsLoadCommand implements Callable<Integer> {
                 "INPUTS",
                 "INPUTS/S",
                 "CPU S/M",
+                "COLD INPUTS/S",
+                "COLD CPU S/M",
                 "RSS MB",
                 "P50 US",
                 "P99 US",
                 "HAND LOOP/S");
         try (var load = new StreamsLoad(directory, settings, application, seed)) {
             for (String name : workload.equals("all") ? StreamsLoad.names() : List.of(workload)) {
-                StreamsFigures f = load.run(name, records, rate, runs, terminal.err());
+                StreamsFigures f = load.run(name, records, rate, warmUpRuns, runs, terminal.err());
                 if (output.isJson()) {
                     terminal.out().println(Json.line(f));
                 } else {
@@ -120,6 +132,8 @@ final class StreamsLoadCommand implements Callable<Integer> {
                             f.records(),
                             f.recordsPerS(),
                             f.cpuSPerMillion(),
+                            f.coldRecordsPerS(),
+                            f.coldCpuSPerMillion(),
                             f.rssMb(),
                             f.p50Us(),
                             f.p99Us(),

@@ -7,49 +7,75 @@ package io.splashdam.perf.embedded.streams;
 final class LastCounts {
     private static final long MULTIPLIER = 0xd6e8feb86659fd93L;
 
-    private long[] keys = new long[1 << 16];
-    private long[] counts = new long[keys.length];
+    /** Each entry is a hash followed by a count. The hash of a free entry is 0. */
+    private long[] entries = new long[1 << 17];
+
     private int size;
 
-    /** Replaces the count of a key. Returns the previous count, or 0 if there was none. */
-    long put(long hash, long count) {
-        if (size * 2 > keys.length) {
-            grow();
+    /** Pairs of a hash and a count that are not in the table yet. */
+    private final long[] added = new long[512];
+
+    private int addedLength;
+    private long sum;
+
+    /** The sum of what has been read ahead. Without it, the compiler would remove these reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long readAheadSum;
+
+    /** Replaces the count of a key. */
+    void put(long hash, long count) {
+        if (addedLength == added.length) {
+            storeAdded();
         }
-        long key = hash == 0 ? 1 : hash;
-        int at = indexOf(key);
-        if (keys[at] == 0) {
-            keys[at] = key;
-            size++;
-        }
-        long before = counts[at];
-        counts[at] = count;
-        return before;
+        added[addedLength++] = hash == 0 ? 1 : hash;
+        added[addedLength++] = count;
     }
 
-    int size() {
-        return size;
+    /** Returns the sum of the last counts of all keys. */
+    long sum() {
+        storeAdded();
+        return sum;
+    }
+
+    private void storeAdded() {
+        if (size * 4 > entries.length) {
+            grow();
+        }
+        // The processor waits for many of these reads at a time. See "Embedded topologies" in
+        // docs/performance-notes.md.
+        long read = 0;
+        for (int i = 0; i < addedLength; i += 2) {
+            read += entries[firstIndexOf(added[i])];
+        }
+        readAheadSum = read;
+        for (int i = 0; i < addedLength; i += 2) {
+            int at = indexOf(added[i]);
+            size += entries[at] == 0 ? 1 : 0;
+            sum += added[i + 1] - entries[at + 1];
+            entries[at] = added[i];
+            entries[at + 1] = added[i + 1];
+        }
+        addedLength = 0;
+    }
+
+    private int firstIndexOf(long key) {
+        return (int) (key ^ key >>> 32) << 1 & entries.length - 1;
     }
 
     private int indexOf(long key) {
-        int mask = keys.length - 1;
-        int at = (int) (key ^ key >>> 32) & mask;
-        while (keys[at] != 0 && keys[at] != key) {
-            at = at + 1 & mask;
+        int at = firstIndexOf(key);
+        while (entries[at] != 0 && entries[at] != key) {
+            at = at + 2 & entries.length - 1;
         }
         return at;
     }
 
     private void grow() {
-        long[] oldKeys = keys;
-        long[] oldCounts = counts;
-        keys = new long[oldKeys.length * 2];
-        counts = new long[keys.length];
-        for (int i = 0; i < oldKeys.length; i++) {
-            if (oldKeys[i] != 0) {
-                int at = indexOf(oldKeys[i]);
-                keys[at] = oldKeys[i];
-                counts[at] = oldCounts[i];
+        long[] old = entries;
+        entries = new long[old.length * 2];
+        for (int i = 0; i < old.length; i += 2) {
+            if (old[i] != 0) {
+                System.arraycopy(old, i, entries, indexOf(old[i]), 2);
             }
         }
     }

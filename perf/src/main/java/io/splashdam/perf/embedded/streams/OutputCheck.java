@@ -61,11 +61,13 @@ final class OutputCheck implements AutoCloseable {
     void poll(long timeoutMs, Listener listener) {
         LocalReader.awaitAny(readers, timeoutMs);
         long before = records;
+        long countedBefore = counts.sum();
         for (LocalReader reader : readers) {
             if (!reader.isAtEnd()) {
                 read(reader.poll(POLL_BYTES, 0), listener);
             }
         }
+        accounted += counts.sum() - countedBefore;
         if (records > before) {
             long nowNs = System.nanoTime();
             longestGapNs = before == 0 ? 0 : Math.max(longestGapNs, nowNs - lastNs);
@@ -110,7 +112,7 @@ final class OutputCheck implements AutoCloseable {
             return;
         }
         long hash = LastCounts.hash(buffer.array(), buffer.arrayOffset() + record.keyPosition(), record.keyBytes());
-        accounted += count - counts.put(hash, count);
+        counts.put(hash, count);
     }
 
     /** Reads the remaining records. Call it after the application has stopped. */

@@ -19,6 +19,8 @@ import java.util.List;
  * @param longestGapMs longest time between two outputs that became visible one after the other; 0 if not measured
  * @param stateMb size of the state stores on disk when the output is complete
  * @param handLoopPerS inputs per second of one thread with a HashMap and no log; 0 if not measured
+ * @param coldRecordsPerS {@code recordsPerS} of the first run of the workload, during which its code is compiled
+ * @param coldCpuSPerMillion {@code cpuSPerMillion} of that run
  */
 public record StreamsFigures(
         String name,
@@ -39,8 +41,11 @@ public record StreamsFigures(
         long maxUs,
         double longestGapMs,
         double stateMb,
-        double handLoopPerS) {
-    StreamsFigures withHandLoop(double perS) {
+        double handLoopPerS,
+        double coldRecordsPerS,
+        @JsonProperty("cold_cpu_s_per_million") double coldCpuSPerMillion) {
+    /** Returns a copy with the figures with which this run is compared. */
+    StreamsFigures comparedWith(StreamsFigures cold, double perS) {
         return new StreamsFigures(
                 name,
                 guarantee,
@@ -60,7 +65,9 @@ public record StreamsFigures(
                 maxUs,
                 longestGapMs,
                 stateMb,
-                perS);
+                perS,
+                cold.recordsPerS,
+                cold.cpuSPerMillion);
     }
 
     /** Returns the run with the median throughput. */

@@ -82,13 +82,15 @@ public final class StreamsLoad implements AutoCloseable {
      *
      * @param records number of input records; 0 for enough to run for several seconds
      * @param rate records per second of the latency workload
+     * @param warmUpRuns number of runs before those of which the median is taken
      * @return the run with the median throughput
      */
-    public StreamsFigures run(String name, long records, double rate, int runs, PrintStream progress)
+    public StreamsFigures run(String name, long records, double rate, int warmUpRuns, int runs, PrintStream progress)
             throws LoadFailure {
         List<StreamsFigures> all = new ArrayList<>();
-        for (int run = 1; run <= runs; run++) {
-            progress.printf("%s: run %d of %d%n", name, run, runs);
+        for (int run = 1; run <= warmUpRuns + runs; run++) {
+            progress.printf(
+                    "%s: run %d of %d%s%n", name, run, warmUpRuns + runs, run <= warmUpRuns ? " (warm-up)" : "");
             StreamsFigures figures = runOnce(name, records, rate);
             progress.printf(
                     "%s: %,.0f inputs/s, %.2f CPU s per million, p50 %d us, p99 %d us, longest gap %.0f ms, %.0f MB"
@@ -102,12 +104,13 @@ public final class StreamsLoad implements AutoCloseable {
                     figures.rssMb());
             all.add(figures);
         }
-        StreamsFigures median = StreamsFigures.median(all);
+        StreamsFigures median = StreamsFigures.median(all.subList(warmUpRuns, all.size()));
         if (name.equals(LATENCY)) {
-            return median;
+            return median.comparedWith(all.get(0), 0);
         }
         Workload workload = Workload.valueOf(name.toUpperCase(Locale.ROOT));
-        return median.withHandLoop(HandWrittenLoop.perS(workload, Math.min(HAND_LOOP_RECORDS, median.records()), seed));
+        return median.comparedWith(
+                all.get(0), HandWrittenLoop.perS(workload, Math.min(HAND_LOOP_RECORDS, median.records()), seed));
     }
 
     private StreamsFigures runOnce(String name, long records, double rate) throws LoadFailure {
@@ -301,6 +304,8 @@ public final class StreamsLoad implements AutoCloseable {
                 us.getMaxValue(),
                 check.longestGapMs(),
                 bytesIn(stateDirectory.resolve(config.applicationId())) / 1e6,
+                0,
+                0,
                 0);
     }
 

@@ -59,7 +59,10 @@ final class TopicFiller implements AutoCloseable {
 
     private void send(int partition) {
         inFlightPermits.acquireUninterruptibly();
-        client.append(topic, partition, builders[partition].build(), new AppendCallback() {
+        ByteBuffer batch = builders[partition].build();
+        // At a low rate, batches are small. The builder enlarges the next buffer if necessary.
+        int nextBytes = Math.min(BATCH_BYTES, 2 * batch.limit());
+        client.append(topic, partition, batch, new AppendCallback() {
             @Override
             public void onAppended(long baseOffset, long logAppendTimeMs) {
                 inFlightPermits.release();
@@ -71,7 +74,7 @@ final class TopicFiller implements AutoCloseable {
                 inFlightPermits.release();
             }
         });
-        builders[partition].begin(ByteBuffer.allocate(BATCH_BYTES));
+        builders[partition].begin(ByteBuffer.allocate(nextBytes));
     }
 
     /**
