@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code production.exception.handler}, {@code errors.dead.letter.queue.topic.name}
  * @param standbyReplicas {@code num.standby.replicas}: how many other processes keep a copy of each store ({@code exchange=topic})
  * @param threads {@code num.stream.threads}: under {@code exchange=local} unconnected parts of a topology run on as
- *     many threads as there are parts, up to this; under {@code topic} tasks are shared by all threads of all instances
+ *     many threads as there are parts, up to this, and the remaining threads run stateless tasks before repartitionings;
+ *     under {@code topic} tasks are shared by all threads of all instances
  * @param defaultTimestampExtractor {@code default.timestamp.extractor}: for topics that are read without one
  * @param given every setting as it was given: processors see them, and names that are the application's own
  */

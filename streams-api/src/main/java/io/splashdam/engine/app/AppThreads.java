@@ -236,7 +236,8 @@ public final class AppThreads {
                 new Engine(topology, ready, engineConfig, logClient, openStores),
                 logClient.source(config.guarantee()),
                 share.group(),
-                share::has);
+                share::has,
+                ThreadShare.workers(shares, share, config.threads()));
         if (election == null) {
             return tasks;
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Forwards each record to the first branch whose predicate returns true. All other records go to the default branch, or
  * are dropped if there is none.
  */
-public final class Branch implements Operator {
+public final class Branch implements StatelessOperator {
     private final Output output;
     private final List<BiPredicate<@Nullable Object, @Nullable Object>> predicates;
     private final int[] children;
@@ -52,7 +52,7 @@ public final class Branch implements Operator {
      * Creates the {@link Branch} with the first batch, because the children are added after this operator has been
      * created.
      */
-    private static final class LazyBranch implements Operator {
+    private static final class LazyBranch implements StatelessOperator {
         private final Output output;
         private final Branches branches;
         private @Nullable Branch branch;

@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator;
 
 /** Drops records without a key, because they cannot be grouped. Does not deserialize any record. */
-public final class DropNullKeys implements Operator {
+public final class DropNullKeys implements StatelessOperator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final RecordBatch out = new RecordBatch();
@@ -18,7 +18,7 @@ public final class DropNullKeys implements Operator {
 
     @Override
     public void process(RecordBatch in) {
-        if (!hasNullKey(in)) {
+        if (!in.keys().hasNull()) {
             output.forward(in);
             return;
         }
@@ -35,14 +35,5 @@ public final class DropNullKeys implements Operator {
             }
         }
         output.forward(out);
-    }
-
-    private static boolean hasNullKey(RecordBatch in) {
-        for (int row = 0; row < in.count(); row++) {
-            if (in.keys().isNull(row)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -4,7 +4,7 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards the records that match a predicate. */
-public final class Filter implements Operator {
+public final class Filter implements StatelessOperator {
     private final Output output;
     private final BiPredicate<@Nullable Object, @Nullable Object> predicate;
     private final boolean kept;

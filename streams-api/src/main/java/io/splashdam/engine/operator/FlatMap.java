@@ -5,7 +5,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Maps each record to any number of records. */
-public final class FlatMap implements Operator {
+public final class FlatMap implements StatelessOperator {
     private final Output output;
     private final BiFunction<
                     @Nullable Object,

@@ -4,7 +4,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Maps each record to any number of records with the same key. The bytes of the key are shared, not copied. */
-public final class FlatMapValues implements Operator {
+public final class FlatMapValues implements StatelessOperator {
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper;
     private final boolean needsKeys;

@@ -4,7 +4,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the value of each record. Keys, timestamps and headers are shared with the input batch. */
-public final class MapValues implements Operator {
+public final class MapValues implements StatelessOperator {
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> mapper;
     private final boolean needsKeys;

@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator;
 
 /** Forwards batches unchanged. Used where streams are merged and where a table is converted to a stream. */
-public final class PassThrough implements Operator {
+public final class PassThrough implements StatelessOperator {
     private final Output output;
 
     private PassThrough(Output output) {

@@ -4,7 +4,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the user's function for each record, then forwards the batch unchanged. */
-public final class Peek implements Operator {
+public final class Peek implements StatelessOperator {
     private final Output output;
     private final BiConsumer<@Nullable Object, @Nullable Object> action;
 

@@ -4,7 +4,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the key of each record. Values, timestamps and headers are shared with the input batch. */
-public final class SelectKey implements Operator {
+public final class SelectKey implements StatelessOperator {
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> selector;
     private final RecordBatch out = new RecordBatch();

@@ -27,7 +27,9 @@ public final class TaskProgress {
     private long baseOffset = NONE;
     private ParentRecord parentRecord = new ParentRecord("");
     private boolean isCommitRequested;
-    private long droppedCount;
+    /** Written only by the thread that runs the task, which may be a worker thread. */
+    private volatile long droppedCount;
+
     private @Nullable RecordBatch currentBatch;
 
     /** Creates the progress of a task that does not use watermarks. */
@@ -169,7 +171,8 @@ public final class TaskProgress {
      * operator needs.
      */
     public void recordDropped() {
-        droppedCount++;
+        // Only one thread at a time writes the field, so the increment need not be atomic.
+        droppedCount = droppedCount + 1;
     }
 
     /**

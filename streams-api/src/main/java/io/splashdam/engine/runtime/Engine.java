@@ -139,6 +139,46 @@ public final class Engine implements AutoCloseable {
         return start;
     }
 
+    /**
+     * Lets up to {@code count} more threads run the stateless tasks before a repartitioning in memory (ADR 57). Must be
+     * called directly after {@link #start}. The caller then has to {@linkplain #deliverOldest deliver} their results.
+     */
+    public void startWorkers(int count) {
+        taskRunner.startWorkers(count);
+    }
+
+    /**
+     * Discards the batches that have not been delivered, and waits until the workers have ended. The engine can then
+     * only be closed, which includes this step.
+     */
+    public void stopWorkers() {
+        taskRunner.stopWorkers();
+    }
+
+    /** Returns true if batches have been passed to workers. Commits do not contain them until they are delivered. */
+    public boolean hasUndelivered() {
+        return taskRunner.hasUndelivered();
+    }
+
+    /**
+     * Waits for the results of the oldest batch that has been passed to workers, and processes them. Requires {@link
+     * #hasUndelivered}.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void deliverOldest() {
+        taskRunner.deliverOldest();
+    }
+
+    /**
+     * Delivers all batches like {@link #deliverOldest}.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void deliverAll() {
+        taskRunner.deliverAll();
+    }
+
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
     void open() {
         stores.awaitGlobalStores();
@@ -277,6 +317,7 @@ public final class Engine implements AutoCloseable {
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public boolean endInput(int subTopology, String node) {
+        deliverAll();
         commitIfNeeded();
         boolean hasChanged = taskRunner.endInput(subTopology, node);
         commitIfNeeded();

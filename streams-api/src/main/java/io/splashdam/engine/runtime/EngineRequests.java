@@ -73,6 +73,14 @@ final class EngineRequests {
         }
     }
 
+    /** Runs the requests to the calling thread like {@link #executeAll}, if it is the thread of an engine. */
+    static void executeOwn() {
+        EngineRequests own = OF_THREAD.get();
+        if (own != null) {
+            own.executeAll();
+        }
+    }
+
     /** Fails all requests, because the thread has ended. */
     void rejectAll() {
         for (Request<?> next = queue.poll(); next != null; next = queue.poll()) {

@@ -1,7 +1,6 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -139,25 +138,11 @@ final class InputOrder {
     /** Copies a batch, because its source reuses it. */
     private void add(SourceBatch read) {
         SourceBatch copy = spare.isEmpty() ? new SourceBatch() : spare.pop();
-        RecordBatch from = read.records();
-        RecordBatch into = copy.begin(read.partition(), read.baseOffset());
-        for (int row = 0; row < from.count(); row++) {
-            copy(from.keys(), row, into.keys());
-            copy(from.values(), row, into.values());
-            into.endRowLike(from, row);
-        }
-        copy.end(read.nextOffset(), read.bytes());
+        copy.copyFrom(read);
+        RecordBatch into = copy.records();
         long bytes = into.keys().ownBytes() + (long) into.values().ownBytes();
         input(read.partition()).pieces.add(new BufferedBatch(copy, bytes));
         waitingBytes += bytes;
-    }
-
-    private static void copy(Column from, int row, Column into) {
-        if (from.length(row) < 0) {
-            into.addNull();
-        } else {
-            into.addBytes(from.bytes(), from.at(row), from.length(row));
-        }
     }
 
     private Input input(TopicPartition partition) {

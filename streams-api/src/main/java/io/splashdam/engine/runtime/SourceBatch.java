@@ -1,6 +1,7 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
 
 /**
@@ -35,6 +36,26 @@ public final class SourceBatch {
     public void end(long nextOffset, long bytes) {
         this.nextOffset = nextOffset;
         this.bytes = bytes;
+    }
+
+    /** Replaces the content with a copy of another batch, which must hold its keys and values as bytes. */
+    void copyFrom(SourceBatch read) {
+        RecordBatch from = read.records;
+        begin(read.partition, read.baseOffset);
+        for (int row = 0; row < from.count(); row++) {
+            copy(from.keys(), row, records.keys());
+            copy(from.values(), row, records.values());
+            records.endRowLike(from, row);
+        }
+        end(read.nextOffset, read.bytes);
+    }
+
+    private static void copy(Column from, int row, Column into) {
+        if (from.length(row) < 0) {
+            into.addNull();
+        } else {
+            into.addBytes(from.bytes(), from.at(row), from.length(row));
+        }
     }
 
     /** Returns the partition from which the records were read. */

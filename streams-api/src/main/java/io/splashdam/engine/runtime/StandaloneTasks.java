@@ -9,11 +9,14 @@ import java.util.function.IntPredicate;
  *
  * @param isAssigned selects the partitions that this thread processes; must select all if records are exchanged in memory
  *     between sub-topologies
+ * @param workers the maximum number of worker threads; see {@link Engine#startWorkers}
  */
-public record StandaloneTasks(Engine engine, RecordSource source, List<SubTopology> group, IntPredicate isAssigned)
+public record StandaloneTasks(
+        Engine engine, RecordSource source, List<SubTopology> group, IntPredicate isAssigned, int workers)
         implements ThreadTasks {
     @Override
     public void start() {
         engine.start(group, isAssigned).forEach(source::assign);
+        engine.startWorkers(workers);
     }
 }

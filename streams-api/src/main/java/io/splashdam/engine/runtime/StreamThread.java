@@ -180,6 +180,7 @@ public final class StreamThread {
             engine.setAsyncCallback(source::wakeup);
             tasks.start();
             loop();
+            engine.deliverAll();
             commit();
             if (!isClosing) {
                 log.info("{}: the source topics have changed; the tasks are created again", thread.getName());
@@ -274,6 +275,7 @@ public final class StreamThread {
                 continue;
             }
             if (isPaused && !tasks.isMember()) {
+                engine.deliverAll();
                 commit();
                 LockSupport.parkNanos(this, IDLE_NS);
                 continue;
@@ -291,7 +293,7 @@ public final class StreamThread {
                     ? times.waitMs(nowMs, engine.isCommitting() || engine.hasPendingAsyncCalls())
                     : IDLE_POLL_MS;
             waitMs = Math.min(waitMs, engine.asyncDueInMs());
-            boolean isNextKnown = engine.hasWaiting() && source.isCaughtUp();
+            boolean isNextKnown = engine.hasUndelivered() || engine.hasWaiting() && source.isCaughtUp();
             SourceBatch batch = source.poll(isNextKnown ? 0 : Math.min(waitMs, IDLE_POLL_MS));
             int records = batch == null ? 0 : batch.records().count();
             metrics.polled(records);
@@ -299,6 +301,8 @@ public final class StreamThread {
                 engine.process(batch);
                 engine.processReady();
                 metrics.processed(records);
+            } else if (engine.hasUndelivered()) {
+                engine.deliverOldest();
             } else if (engine.hasWaiting() && source.isCaughtUp()) {
                 engine.processWaiting();
             }
@@ -308,11 +312,10 @@ public final class StreamThread {
                 continue;
             }
             boolean mustWait = engine.areStoresFull();
+            boolean isDrained = batch == null && !engine.hasPendingAsyncCalls() && !engine.hasUndelivered();
             boolean isDue = mustWait
                     || engine.areOutputsFull()
-                    || engine.hasUncommitted()
-                            && times.isDue(
-                                    nowMs, batch == null && !engine.hasPendingAsyncCalls(), engine.isCommitting());
+                    || engine.hasUncommitted() && times.isDue(nowMs, isDrained, engine.isCommitting());
             // While asynchronous calls are pending, no more records are read. The commit begins when the calls have
             // completed.
             isWaitingForAsyncCalls = isDue && engine.hasPendingAsyncCalls();

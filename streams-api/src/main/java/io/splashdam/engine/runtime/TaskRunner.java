@@ -54,6 +54,9 @@ final class TaskRunner {
     private final Set<TopicPartition> resumed = new HashSet<>();
 
     private final DeferredWork deferred = new DeferredWork();
+    /** Null if this thread runs all tasks itself. */
+    private @Nullable Workers workers;
+
     private List<Task> upstreamFirst = List.of();
     private WatermarkFlow watermarks;
     private Predicate<TopicPartition> isReadToEnd = partition -> true;
@@ -246,6 +249,37 @@ final class TaskRunner {
     }
 
     /**
+     * Lets worker threads run the stateless tasks that read only from the log and write only to in-memory partitions.
+     * Must be called after all tasks have been built and resumed.
+     */
+    void startWorkers(int count) {
+        // Other handlers may write dead letters, and the metadata of an offset must not reflect later records.
+        if (count == 0 || !config.handlers().failsAlways() || !resumed.isEmpty()) {
+            return;
+        }
+        Set<Integer> readingLog = topology.subTopologies().stream()
+                .filter(part -> part.sources().stream()
+                        .flatMap(source -> source.topics().stream())
+                        .noneMatch(topology::isRepartition))
+                .map(SubTopology::id)
+                .collect(Collectors.toSet());
+        List<Task> stateless = upstreamFirst.stream()
+                .filter(task -> readingLog.contains(task.id().subtopology()))
+                .filter(task -> task.isStateless() && !orders.containsKey(task.id()))
+                .toList();
+        if (!stateless.isEmpty()) {
+            workers = new Workers();
+            workers.start(count, stateless, orderedLocalPartitions);
+        }
+    }
+
+    void stopWorkers() {
+        if (workers != null) {
+            workers.close();
+        }
+    }
+
+    /**
      * Sets the source that reports whether a partition has been read to its end. A partition that has not is slow, not
      * idle.
      */
@@ -283,6 +317,15 @@ final class TaskRunner {
      */
     void process(SourceBatch batch) {
         Reader reader = readers.get(batch.partition());
+        if (reader != null && workers != null && workers.runs(reader.task())) {
+            workers.submit(reader.task(), reader.topic(), batch);
+            while (workers.isFull()) {
+                deliverOldest();
+            }
+            return;
+        }
+        // Downstream tasks receive their records in the same order as without workers.
+        deliverAll();
         InputOrder order = reader == null ? null : orders.get(reader.task().id());
         if (reader != null) {
             extractTimes(reader, batch);
@@ -293,6 +336,26 @@ final class TaskRunner {
         } else {
             order.take(batch, isReadToEnd, this::processNow);
         }
+    }
+
+    /** Returns true if batches have been passed to workers, and do not count as processed yet. */
+    boolean hasUndelivered() {
+        return workers != null && workers.hasPending();
+    }
+
+    /** Completes the processing of all batches that have been passed to workers. */
+    void deliverAll() {
+        while (hasUndelivered()) {
+            deliverOldest();
+        }
+    }
+
+    /** Completes the processing of the oldest batch that has been passed to workers. */
+    void deliverOldest() {
+        Workers running = Objects.requireNonNull(workers);
+        WorkQueue.Job job = running.oldest();
+        process(job.input, running::deliverOldest);
+        metrics.consumed(job.task, job.input, nowMs);
     }
 
     /**
@@ -336,8 +399,13 @@ final class TaskRunner {
         if (reader == null) {
             throw new IllegalStateException("Expected a task for " + batch.partition() + ", but found none");
         }
+        process(batch, () -> reader.task().process(reader.topic(), batch.baseOffset(), batch.records()));
+    }
+
+    /** Runs the task that reads a batch and all downstream tasks. The batch then belongs to the next commit. */
+    private void process(SourceBatch batch, Runnable firstTask) {
         try {
-            reader.task().process(reader.topic(), batch.baseOffset(), batch.records());
+            firstTask.run();
             drainLocalPartitions();
             watermarks.advance(nowMs);
         } catch (OperatorFailure e) {
@@ -544,6 +612,7 @@ final class TaskRunner {
 
     /** Closes all tasks, even if closing one of them fails. Throws the first exception. */
     void close() {
+        stopWorkers();
         RuntimeException failure = null;
         for (Task task : tasks.values()) {
             try {

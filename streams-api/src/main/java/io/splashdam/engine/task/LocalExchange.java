@@ -1,28 +1,40 @@
 package io.splashdam.engine.task;
 
 import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.RowPartitioner;
+import io.splashdam.engine.operator.StatelessOperator;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.StandardCodecs;
 import io.splashdam.state.ByteSink;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Repartitions records in memory. Each record goes to the in-memory partition of the task that owns its key. */
-final class LocalExchange implements Operator {
+final class LocalExchange implements StatelessOperator {
     private static final byte[] NOTHING = {};
 
-    private final List<LocalPartition> partitions;
+    private final LocalPartition[] partitions;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final boolean isValueCopied;
     private final SinkSerializer serializer;
+    private final ReadingCodecs readingCodecs;
     private final String topic;
     private final @Nullable RowPartitioner partitioner;
+    private final boolean isPartitionedByColumn;
+    private final PartitionedKeys keyColumn;
     private int partitionWithoutKey;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
+
+    /**
+     * The codecs with which downstream tasks read the records. They are not the instances that write them, because a
+     * codec holds the headers of its current record, and the reader may run on another thread.
+     */
+    record ReadingCodecs(Codec<?> key, Codec<?> value) {}
 
     /**
      * @param isValueCopied false if downstream operators only check whether a value is present, so that values are not
@@ -34,21 +46,53 @@ final class LocalExchange implements Operator {
             List<LocalPartition> partitions,
             boolean isValueCopied,
             @Nullable RowPartitioner partitioner,
-            SinkSerializer serializer) {
+            SinkSerializer serializer,
+            ReadingCodecs readingCodecs) {
         this.serializer = serializer;
         this.topic = topic;
         this.partitioner = partitioner;
-        this.partitions = partitions;
+        this.partitions = partitions.toArray(LocalPartition[]::new);
+        this.readingCodecs = readingCodecs;
         this.keySerde = serializer.keyCodec();
         this.valueSerde = serializer.valueCodec();
         this.isValueCopied = isValueCopied;
+        this.keyColumn = new PartitionedKeys(keySerde, this.partitions.length);
+        this.isPartitionedByColumn = partitioner == null
+                && StandardCodecs.isStandard(keySerde)
+                && !valueSerde.usesHeaders()
+                && !valueSerde.convertsNull();
+    }
+
+    /** Replaces the partitions to which records are written. Must be called before the first record. */
+    void redirect(UnaryOperator<LocalPartition> replacement) {
+        Arrays.setAll(partitions, index -> replacement.apply(partitions[index]));
     }
 
     @Override
     public void process(RecordBatch in) {
+        if (isPartitionedByColumn
+                && in.count() > 1
+                && in.oldValues() == null
+                && keyColumn.read(in.keys(), in.count())) {
+            routeByColumn(in);
+            return;
+        }
         for (int row = 0; row < in.count(); row++) {
             in.currentRow(row);
             route(in, row);
+        }
+    }
+
+    private void routeByColumn(RecordBatch in) {
+        byte[] bytes = keyColumn.bytes();
+        Column values = in.values();
+        for (int row = 0; row < in.count(); row++) {
+            in.currentRow(row);
+            boolean isSerialized = isValueCopied && !values.isNull(row) && !values.hasBytes(row, valueSerde);
+            if (!isSerialized || serializer.writeValue(in, row, valueSerde, value)) {
+                LocalPartition partition = partitions[keyColumn.partition(row)];
+                add(partition, in, row, bytes, keyColumn.at(row), keyColumn.length(row), isSerialized);
+            }
         }
     }
 
@@ -79,13 +123,13 @@ final class LocalExchange implements Operator {
         if (isSerialized && !serializer.writeValue(in, row, valueSerde, value)) {
             return;
         }
-        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, row, partitions.size());
+        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, row, partitions.length);
         if (chosen == null) {
             add(partitionOf(bytes, at, length), in, row, bytes, at, length, isSerialized);
             return;
         }
         for (int partition : chosen) {
-            add(partitions.get(partition), in, row, bytes, at, length, isSerialized);
+            add(partitions[partition], in, row, bytes, at, length, isSerialized);
         }
     }
 
@@ -97,15 +141,12 @@ final class LocalExchange implements Operator {
             int at,
             int length,
             boolean isSerialized) {
-        if (localPartition.isFull()) {
-            localPartition.drain();
-        }
         RecordBatch pending = localPartition.pending();
         if (pending.count() == 0) {
-            pending.keys().serde(keySerde);
-            pending.values().serde(valueSerde);
+            pending.keys().serde(readingCodecs.key());
+            pending.values().serde(readingCodecs.value());
             if (in.oldValues() != null) {
-                pending.beginOldValues().serde(valueSerde);
+                pending.beginOldValues().serde(readingCodecs.value());
             }
         }
         if (length < 0) {
@@ -130,26 +171,27 @@ final class LocalExchange implements Operator {
     }
 
     private LocalPartition partitionOf(byte[] keyBytes, int at, int length) {
-        if (partitions.size() == 1) {
-            return partitions.get(0);
+        if (partitions.length == 1) {
+            return partitions[0];
         }
         if (length < 0) {
-            partitionWithoutKey = (partitionWithoutKey + 1) % partitions.size();
-            return partitions.get(partitionWithoutKey);
+            partitionWithoutKey = (partitionWithoutKey + 1) % partitions.length;
+            return partitions[partitionWithoutKey];
         }
-        return partitions.get(PartitionHash.partition(keyBytes, at, length, partitions.size()));
+        return partitions[PartitionHash.partition(keyBytes, at, length, partitions.length)];
     }
 
     private void addValue(Column values, int row, Column into) {
         if (values.isNull(row)) {
             into.addNull();
+        } else if (isValueCopied && values.hasBytes(row, valueSerde)) {
+            into.addBytes(values.bytes(), values.at(row), values.length(row));
         } else if (isValueCopied) {
-            serializer.bindHeaders();
             value.clear();
             values.serialize(row, valueSerde, value);
             into.addBytes(value.array(), 0, value.size());
         } else {
-            into.addBytes(NOTHING, 0, 0);
+            into.addSlice(0, 0);
         }
     }
 }

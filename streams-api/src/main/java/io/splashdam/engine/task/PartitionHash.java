@@ -38,13 +38,17 @@ public final class PartitionHash {
     }
 
     private static int tail(int hash, byte[] bytes, int at, int length) {
-        if (length == 0) {
-            return hash;
+        int last = 0;
+        if (at <= bytes.length - Integer.BYTES) {
+            // The processor cannot predict the end of a loop here; see "Embedded topologies" in
+            // docs/performance-notes.md.
+            last = (int) INT.get(bytes, at) & (1 << 8 * length) - 1;
+        } else {
+            for (int i = 0; i < length; i++) {
+                last |= (bytes[at + i] & 0xff) << 8 * i;
+            }
         }
-        int mixed = hash;
-        for (int i = length - 1; i >= 0; i--) {
-            mixed ^= (bytes[at + i] & 0xff) << 8 * i;
-        }
-        return mixed * M;
+        // The factor is 1 if there are no bytes, and M otherwise.
+        return (hash ^ last) * (1 + (M - 1 & -length >> 31));
     }
 }

@@ -53,14 +53,9 @@ final class SinkSerializer {
     void begin(RecordBatch in, int row) {
         if (usesHeaders) {
             headers = new RecordHeaders(in.headers(row));
-            bindHeaders();
+            keyCodec.setHeaders(headers);
+            valueCodec.setHeaders(headers);
         }
-    }
-
-    /** Passes the headers of the current row to the codecs. The reader of an in-memory partition shares these codecs. */
-    void bindHeaders() {
-        keyCodec.setHeaders(headers);
-        valueCodec.setHeaders(headers);
     }
 
     /** Returns the headers of the current row, with the changes that the serdes have made. */

@@ -5,6 +5,7 @@ import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Punctuations;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.StatelessOperator;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.WatermarkSource;
 import io.splashdam.engine.serde.HeadersCodec;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -267,6 +269,25 @@ public final class Task implements AutoCloseable {
             throw e;
         } catch (RuntimeException e) {
             throw new OperatorFailure(node, OperatorFailure.NO_ORIGIN, e);
+        }
+    }
+
+    /**
+     * Returns true if the task has no state, and writes only to in-memory partitions. It may then process its records on
+     * another thread than the one that commits, if its exception handlers write nothing.
+     */
+    public boolean isStateless() {
+        return stores == null
+                && !usesWatermarks()
+                && operators.values().stream().allMatch(StatelessOperator.class::isInstance);
+    }
+
+    /** Replaces the in-memory partitions to which the task writes. Must be called before the first record. */
+    public void redirect(UnaryOperator<LocalPartition> replacement) {
+        for (Operator operator : operators.values()) {
+            if (operator instanceof LocalExchange exchange) {
+                exchange.redirect(replacement);
+            }
         }
     }
 

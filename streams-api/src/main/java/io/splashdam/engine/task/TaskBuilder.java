@@ -304,7 +304,7 @@ public final class TaskBuilder {
         if (localPartitions != null) {
             boolean isValueless = isValueless(topology, sink.topic());
             String topic = topicInLog(sink.topic());
-            Codec<?> valueCodec = isValueless
+            Supplier<Codec<?>> valueCodec = () -> isValueless
                     ? OmittedValueSerde.INSTANCE
                     : Codecs.forTopic(serdes.value(sink.name(), sink.valueSerde()), topic);
             return new LocalExchange(
@@ -313,7 +313,8 @@ public final class TaskBuilder {
                     !isValueless,
                     partitioner,
                     new SinkSerializer(
-                            sink.name(), sink.topic(), Codecs.forTopic(keySerde, topic), valueCodec, policy));
+                            sink.name(), sink.topic(), Codecs.forTopic(keySerde, topic), valueCodec.get(), policy),
+                    new LocalExchange.ReadingCodecs(Codecs.forTopic(keySerde, topic), valueCodec.get()));
         }
         Serde<?> valueSerde = serdes.value(sink.name(), sink.valueSerde());
         Function<String, SinkSerializer> serializers = topic -> new SinkSerializer(

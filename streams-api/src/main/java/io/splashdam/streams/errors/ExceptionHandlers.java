@@ -83,6 +83,14 @@ public record ExceptionHandlers(
         return deserialization.getClass() == LogAndFailExceptionHandler.class;
     }
 
+    /** Returns true if every record that cannot be handled stops the application, and no dead letter is written. */
+    public boolean failsAlways() {
+        return failsReading()
+                && failsProcessing()
+                && production.getClass() == DefaultProductionExceptionHandler.class
+                && deadLetterTopic == null;
+    }
+
     /** Returns true if every exception stops the application, so that operators can process whole batches. */
     public boolean failsProcessing() {
         return processing.getClass() == LogAndFailProcessingExceptionHandler.class;

@@ -109,8 +109,12 @@ class CrashTest {
         try {
             Map<TopicPartition, Long> offsets =
                     new HashMap<>(engine.start(taskPlan.groups().get(0)));
+            engine.startWorkers(random.nextInt(3));
             SourceBatch batch = new SourceBatch();
             while (advance(log, engine, offsets, batch, random)) {
+                while (engine.hasUndelivered() && random.nextInt(5) < 2) {
+                    engine.deliverOldest();
+                }
                 if (random.nextInt(4) == 0) {
                     engine.beginCommit(() -> {});
                 }
@@ -127,11 +131,14 @@ class CrashTest {
                     throw new Crash();
                 }
             }
+            engine.deliverAll();
             engine.commit();
             engine.writeStores();
             return true;
         } catch (Crash e) {
             return false;
+        } finally {
+            engine.stopWorkers();
         }
     }
 

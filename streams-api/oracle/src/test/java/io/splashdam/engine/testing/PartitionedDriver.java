@@ -83,6 +83,7 @@ public final class PartitionedDriver implements AutoCloseable {
             engines.add(engine);
             engine.punctuate(0);
             engine.start(group).keySet().forEach(partition -> readers.put(partition, engine));
+            engine.startWorkers(chance.nextInt(3));
         }
     }
 
@@ -132,6 +133,7 @@ public final class PartitionedDriver implements AutoCloseable {
             if (reader != null) {
                 fill(next, committed(next));
                 reader.process(batch);
+                reader.deliverAll();
                 reader.processWaiting();
                 reader.commit();
             }

@@ -1,0 +1,219 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.embedded.Embedded;
+import io.splashdam.record.BatchBuilder;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Repartitioned;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serdes;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stateless tasks before a repartitioning in memory run on the threads that have no tasks of their own. */
+class WorkerThreadsTest {
+    private static final int PARTITIONS = 3;
+
+    @TempDir
+    Path temp;
+
+    private final Splashdam splashdam = Splashdam.inMemory();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
+    @BeforeEach
+    void createTopics() {
+        splashdam.client().createTopicIfAbsent("numbers", PARTITIONS, Map.of());
+        splashdam.client().createTopicIfAbsent("counted", PARTITIONS, Map.of());
+    }
+
+    @AfterEach
+    void noWorkerIsLeft() {
+        splashdam.close();
+        assertThat(threads).noneMatch(thread -> thread.getName().contains("Worker") && thread.isAlive());
+    }
+
+    @Test
+    void recordsOfATaskAreProcessedOneAtATimeAndArriveInOrder() {
+        int records = 20_000;
+        write(records);
+        AtomicIntegerArray running = new AtomicIntegerArray(PARTITIONS);
+        AtomicInteger violations = new AtomicInteger();
+        Map<String, Integer> next = new ConcurrentHashMap<>();
+        Function<String, List<String>> mapper = value -> {
+            int partition = Integer.parseInt(keyOf(value));
+            violations.addAndGet(running.getAndIncrement(partition));
+            running.decrementAndGet(partition);
+            return List.of(value);
+        };
+        BiConsumer<String, String> downstream = (key, value) ->
+                violations.addAndGet(value.equals(key + " " + (next.merge(key, 1, Integer::sum) - 1)) ? 0 : 1);
+
+        try (StreamsApp app = start(mapper, downstream, config())) {
+            awaitCounts(records);
+            assertThat(app.failure()).isNull();
+        }
+
+        assertThat(violations).hasValue(0);
+        assertThat(threads)
+                .extracting(Thread::getName)
+                .isSubsetOf("workers-StreamThread-1-Worker-1", "workers-StreamThread-1-Worker-2");
+    }
+
+    @Test
+    void resultsOfOneBatchMayExceedTheBufferOfAWorker() {
+        write(2);
+        try (StreamsApp app = start(value -> Collections.nCopies(100_000, value), (key, value) -> {}, config())) {
+            awaitCounts(200_000);
+            assertThat(app.failure()).isNull();
+        }
+    }
+
+    @Test
+    void failureNamesItsRecordAndTheNextRunContinuesExactly() {
+        write(10_000);
+        Function<String, List<String>> failing = value -> {
+            if (value.equals("1 7000")) {
+                throw new IllegalArgumentException("not this one");
+            }
+            return Collections.nCopies(30, value);
+        };
+        try (StreamsApp app = start(failing, (key, value) -> {}, config().withCommitIntervalMs(1))) {
+            soon().until(() -> app.failure() != null);
+            assertThat(app.failure()).hasMessageContainingAll("numbers, partition 1, offset 7000", "not this one");
+        }
+
+        try (StreamsApp app = start(value -> Collections.nCopies(30, value), (key, value) -> {}, config())) {
+            awaitCounts(300_000);
+            assertThat(app.failure()).isNull();
+        }
+    }
+
+    @Test
+    void closingCommitsEveryRecordThatAWorkerHasSeen() {
+        write(30_000);
+        AtomicInteger seen = new AtomicInteger();
+        CompletableFuture<Boolean> isFirstSeen = new CompletableFuture<>();
+        Function<String, List<String>> mapper = value -> {
+            seen.incrementAndGet();
+            isFirstSeen.complete(true);
+            return List.of(value);
+        };
+        try (StreamsApp app = start(mapper, (key, value) -> {}, config())) {
+            isFirstSeen.join();
+            assertThat(app.failure()).isNull();
+        }
+
+        Map<TopicPartition, Long> committed =
+                splashdam.client().groupOffsets().committed("workers").join();
+        assertThat(committed.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
+        assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
+    }
+
+    @Test
+    void functionOnAWorkerMayQueryAStore() {
+        AtomicReference<StreamsApp> started = new AtomicReference<>();
+        Function<String, List<String>> querying = value -> {
+            Long none = started.get().<String, Long>store("counts").get("no such key");
+            return none == null ? List.of(value) : List.of();
+        };
+        try (StreamsApp app = start(querying, (key, value) -> {}, config())) {
+            started.set(app);
+            soon().until(() -> app.state() == State.RUNNING);
+            write(5);
+            awaitCounts(5);
+        }
+    }
+
+    @Test
+    void tasksStayOnTheStreamThreadIfAHandlerMayWriteDeadLetters() {
+        write(1);
+        ExceptionHandlers handlers =
+                ExceptionHandlers.failing().withDeserialization(new LogAndContinueExceptionHandler());
+        try (StreamsApp app = start(List::of, (key, value) -> {}, config().withHandlers(handlers))) {
+            awaitCounts(1);
+            assertThat(app.failure()).isNull();
+        }
+        assertThat(threads).extracting(Thread::getName).containsExactly("workers-StreamThread-1");
+    }
+
+    private AppConfig config() {
+        return AppConfig.of("workers")
+                .withStateDir(temp)
+                .withStore(StoreKind.IN_MEMORY)
+                .withThreads(3);
+    }
+
+    private StreamsApp start(
+            Function<String, List<String>> mapper, BiConsumer<String, String> downstream, AppConfig config) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                .peek((key, value) -> threads.add(Thread.currentThread()))
+                .flatMapValues(value -> mapper.apply(value))
+                .selectKey((key, value) -> keyOf(value))
+                .repartition(Repartitioned.with(Serdes.String(), Serdes.String()))
+                .peek(downstream::accept)
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                .count(Materialized.as("counts"))
+                .toStream()
+                .to("counted", Produced.with(Serdes.String(), Serdes.Long()));
+        StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+        app.start();
+        return app;
+    }
+
+    private static String keyOf(String value) {
+        return value.substring(0, 1);
+    }
+
+    /** Writes records to each partition. A value consists of the partition and the offset. */
+    private void write(int records) {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            for (int first = 0; first < records; first += 1000) {
+                BatchBuilder batch = new BatchBuilder();
+                batch.begin(ByteBuffer.allocate(1024));
+                for (int offset = first; offset < Math.min(records, first + 1000); offset++) {
+                    batch.append(5L, null, (partition + " " + offset).getBytes(StandardCharsets.UTF_8));
+                }
+                splashdam.client().append("numbers", partition, batch.build());
+            }
+        }
+    }
+
+    private Map<String, Long> counts() {
+        return new Lines(splashdam.client()).readCounts("counted");
+    }
+
+    private void awaitCounts(long each) {
+        soon().untilAsserted(() -> assertThat(counts()).isEqualTo(Map.of("0", each, "1", each, "2", each)));
+    }
+
+    private static ConditionFactory soon() {
+        return await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(25));
+    }
+}
