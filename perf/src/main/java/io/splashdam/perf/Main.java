@@ -36,6 +36,7 @@ public final class Main {
         root.addSubcommand(new StreamsLoadCommand(terminal));
         root.addSubcommand(new RestartCommand(terminal));
         root.addSubcommand(new CompactCommand(terminal));
+        root.addSubcommand(new SoakCommand(terminal));
         int exitCode = CommandShell.configure(root, terminal).execute(args);
         terminal.out().flush();
         return exitCode;

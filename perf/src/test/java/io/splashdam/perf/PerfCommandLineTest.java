@@ -36,6 +36,8 @@ class PerfCommandLineTest {
                 "produce --bootstrap b:1 --records-per-request 50 --record-size 1-9",
                 "produce --bootstrap b:1 --hgrm absent/latency.hgrm",
                 "produce --embedded a --acks 1",
+                "soak --minutes 0.5",
+                "soak --interval-s 0",
                 "produce --embedded a --transaction-ms 100",
                 "consume --embedded a --max-poll-records 1000",
                 "transactions --embedded a --keys uniform",

@@ -146,6 +146,11 @@ public final class LocalCluster implements AutoCloseable {
         return processes.values().stream().map(Process::pid).toList();
     }
 
+    /** Returns the data directory of a node. */
+    public Path dataDirectory(int nodeId) {
+        return nodes.get(nodeId - 1).data();
+    }
+
     /** Returns the number of nodes, whether they are running or not. */
     public int nodeCount() {
         return nodes.size();

@@ -16,6 +16,7 @@ public final class SplashdamProduct implements Product {
 
     private final String launcher;
     private final Map<String, String> settings;
+    private String javaOptions = "";
     private boolean wasStarted;
 
     /**
@@ -32,6 +33,12 @@ public final class SplashdamProduct implements Product {
         }
         this.launcher = path;
         this.settings = new TreeMap<>(settings);
+    }
+
+    /** Adds Java options to those of the launcher. {@code SPLASHDAM_JAVA_OPTS} still takes precedence. */
+    public SplashdamProduct withJavaOptions(String options) {
+        javaOptions = options;
+        return this;
     }
 
     @Override
@@ -60,6 +67,7 @@ public final class SplashdamProduct implements Product {
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         var builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().merge("SPLASHDAM_JAVA_OPTS", javaOptions, (given, own) -> own + " " + given);
         // The first start may create the class archive. Later ones must run the same build, even if a source changes.
         if (wasStarted) {
             builder.environment().put("SPLASHDAM_NO_BUILD", "1");

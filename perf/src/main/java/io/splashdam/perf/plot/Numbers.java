@@ -10,8 +10,11 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** Returns a finite number with at most three significant digits, such as {@code 0.25} or {@code 1.28 M}. */
+    /** Returns at most three significant digits, such as {@code 0.25} or {@code 1.28 M}, or a dash if not finite. */
     public static String brief(double value) {
+        if (!Double.isFinite(value)) {
+            return "-";
+        }
         BigDecimal rounded = BigDecimal.valueOf(value).round(THREE_DIGITS);
         int prefix = 0;
         while (prefix < PREFIXES.length - 1 && rounded.abs().doubleValue() >= 1000) {
