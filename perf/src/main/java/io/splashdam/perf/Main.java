@@ -34,6 +34,7 @@ public final class Main {
         root.addSubcommand(new LatencyLoadCommand(terminal));
         root.addSubcommand(new TransactionsLoadCommand(terminal));
         root.addSubcommand(new StreamsLoadCommand(terminal));
+        root.addSubcommand(new NexmarkCommand(terminal));
         root.addSubcommand(new RestartCommand(terminal));
         root.addSubcommand(new CompactCommand(terminal));
         root.addSubcommand(new SoakCommand(terminal));

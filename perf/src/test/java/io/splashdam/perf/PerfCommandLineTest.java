@@ -43,6 +43,12 @@ class PerfCommandLineTest {
                 "transactions --embedded a --keys uniform",
                 "latency --bootstrap b:1 --runs 0",
                 "streams --embedded a --workload fly",
+                "nexmark",
+                "nexmark --embedded a --queries 9",
+                "nexmark --embedded a --events 0",
+                "nexmark --embedded a --libraries kafka-streams",
+                "nexmark --embedded a --app state.dir=b",
+                "nexmark --bootstrap b:1 --libraries flink",
             })
     void wrongUsageIsExitCodeTwo(String commandLine) {
         assertThat(run(commandLine.isEmpty() ? new String[0] : commandLine.split(" ")))
@@ -52,7 +58,7 @@ class PerfCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce", "consume", "latency", "transactions", "streams"})
+    @ValueSource(strings = {"produce", "consume", "latency", "transactions", "streams", "nexmark"})
     void helpHasExamples(String load) {
         assertThat(run(load, "--help")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("Examples:", "splashdam perf " + load);

@@ -22,7 +22,10 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
-/** Defines a topology together with the expected sum of its output. */
+/**
+ * Defines a topology together with the expected sum of its output. The topologies also run on Kafka Streams, so they
+ * must use only the API that it has too.
+ */
 public enum Workload {
     /** Counts the words in lines of ten words. The sum of all counts is ten times the number of lines. */
     WORDCOUNT {
@@ -94,7 +97,8 @@ public enum Workload {
                     .to(
                             output,
                             Produced.with(
-                                    WindowedSerdes.timeWindowedSerdeFrom(TEXT, WINDOW_SIZE.toMillis()), Serdes.Long()));
+                                    WindowedSerdes.timeWindowedSerdeFrom(String.class, WINDOW_SIZE.toMillis()),
+                                    Serdes.Long()));
         }
     },
 
@@ -107,7 +111,7 @@ public enum Workload {
                     .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(SESSION_GAP))
                     .count()
                     .toStream()
-                    .to(output, Produced.with(WindowedSerdes.sessionWindowedSerdeFrom(TEXT), Serdes.Long()));
+                    .to(output, Produced.with(WindowedSerdes.sessionWindowedSerdeFrom(String.class), Serdes.Long()));
         }
 
         @Override
@@ -159,7 +163,7 @@ public enum Workload {
     };
 
     private static final Serde<String> TEXT = Serdes.String();
-    private static final Duration WINDOW_SIZE = Duration.ofSeconds(10);
+    static final Duration WINDOW_SIZE = Duration.ofSeconds(10);
     private static final Duration JOIN_DIFFERENCE = Duration.ofSeconds(5);
     private static final Duration SESSION_GAP = Duration.ofSeconds(5);
 

@@ -3,6 +3,7 @@ package io.splashdam.perf.embedded.streams;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalReader;
 import io.splashdam.perf.workload.Inputs;
+import io.splashdam.perf.workload.LastCounts;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.record.BatchView;
 import io.splashdam.record.RecordCursor;

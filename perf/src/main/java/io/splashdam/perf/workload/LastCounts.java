@@ -1,10 +1,10 @@
-package io.splashdam.perf.embedded.streams;
+package io.splashdam.perf.workload;
 
 /**
  * Stores the last count of each key, by a 64-bit hash of the key. The hash table uses open addressing, so that the
  * check costs little CPU time compared with the measured application.
  */
-final class LastCounts {
+public final class LastCounts {
     private static final long MULTIPLIER = 0xd6e8feb86659fd93L;
 
     /** Each entry is a hash followed by a count. The hash of a free entry is 0. */
@@ -23,7 +23,7 @@ final class LastCounts {
     private long readAheadSum;
 
     /** Replaces the count of a key. */
-    void put(long hash, long count) {
+    public void put(long hash, long count) {
         if (addedLength == added.length) {
             storeAdded();
         }
@@ -32,7 +32,7 @@ final class LastCounts {
     }
 
     /** Returns the sum of the last counts of all keys. */
-    long sum() {
+    public long sum() {
         storeAdded();
         return sum;
     }
@@ -80,7 +80,8 @@ final class LastCounts {
         }
     }
 
-    static long hash(byte[] bytes, int from, int length) {
+    /** Returns the hash of a key. */
+    public static long hash(byte[] bytes, int from, int length) {
         long hash = 0xcbf29ce484222325L;
         for (int i = from; i < from + length; i++) {
             hash = (hash ^ (bytes[i] & 0xFF)) * 0x100000001b3L;

@@ -1,0 +1,101 @@
+package io.splashdam.perf.embedded.streams;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.embedded.Embedded;
+import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.measure.ProcessFigures;
+import io.splashdam.perf.topology.TopicAccess;
+import io.splashdam.perf.topology.TopologyHost;
+import io.splashdam.perf.workload.Job;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.State;
+import io.splashdam.streams.StreamsApp;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a broker and applications in this process. Owned by one thread. */
+public final class EmbeddedEngine implements AutoCloseable {
+    private final Splashdam splashdam;
+    private final Path stateDirectory;
+
+    /** Opens the broker. */
+    public EmbeddedEngine(Path directory, Map<String, String> brokerSettings) {
+        this.splashdam = Splashdam.open(directory, brokerSettings);
+        this.stateDirectory = directory.resolve("streams");
+    }
+
+    /** Returns the topics of the broker. */
+    public TopicAccess topics() {
+        return new EmbeddedTopicAccess(splashdam.client());
+    }
+
+    /** Returns a host whose resource usage is that of this process, including the broker and the driver. */
+    public TopologyHost newHost(Map<String, String> applicationSettings) {
+        return new Host(applicationSettings);
+    }
+
+    @Override
+    public void close() {
+        splashdam.close();
+    }
+
+    private final class Host implements TopologyHost {
+        private final Map<String, String> settings;
+        private @Nullable StreamsApp app;
+        private volatile OptionalLong runningSinceNs = OptionalLong.empty();
+
+        Host(Map<String, String> settings) {
+            this.settings = new HashMap<>(settings);
+            this.settings.put("state.dir", stateDirectory.toString());
+        }
+
+        @Override
+        public void start(Job job, String applicationId, List<String> inputs, String output) throws LoadFailure {
+            settings.put("application.id", applicationId);
+            runningSinceNs = OptionalLong.empty();
+            try {
+                app = new StreamsApp(job.topology(inputs, output), AppConfig.parse(settings), Embedded.on(splashdam));
+            } catch (IllegalArgumentException e) {
+                throw new LoadFailure(String.valueOf(e.getMessage()), e);
+            }
+            app.setStateListener((state, previous) -> {
+                if (state == State.RUNNING && runningSinceNs.isEmpty()) {
+                    runningSinceNs = OptionalLong.of(System.nanoTime());
+                }
+            });
+            app.start();
+        }
+
+        @Override
+        public OptionalLong runningSinceNs() throws LoadFailure {
+            Throwable failure = app == null ? null : app.failure();
+            if (failure != null) {
+                throw new LoadFailure("the application has failed: " + failure, failure);
+            }
+            return runningSinceNs;
+        }
+
+        @Override
+        public ProcessFigures usage() {
+            return ProcessFigures.ofThisProcess();
+        }
+
+        @Override
+        public void stop() {
+            close();
+        }
+
+        @Override
+        public void close() {
+            if (app != null) {
+                app.close();
+                app.cleanUp();
+                app = null;
+            }
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.splashdam.perf.kafka;
+
+import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.perf.topology.TopicAccess;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+
+/** Provides topics through Kafka's clients. */
+public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
+    private static final int TIMEOUT_MS = 60_000;
+    private static final int BATCH_BYTES = 64 << 10;
+
+    /** Long enough to fill each batch, so that the inputs have the same batches on a slow and a fast broker. */
+    private static final int FILL_LINGER_MS = 1_000;
+
+    private static final byte[] NO_KEY = {};
+
+    private final ConnectOptions connect;
+    private final Optional<Short> replicas;
+    private final Admin admin;
+
+    /** The offsets after the last records that the writers have appended. */
+    private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
+
+    /**
+     * Connects to a broker.
+     *
+     * @param replicas the replication factor of new topics; empty for the broker's default
+     */
+    public KafkaTopicAccess(ConnectOptions connect, Optional<Short> replicas) {
+        this.connect = connect;
+        this.replicas = replicas;
+        this.admin = connect.admin(TIMEOUT_MS);
+    }
+
+    @Override
+    public void create(String topic) {
+        var created = new NewTopic(topic, Optional.of(PARTITIONS), replicas).configs(Map.of("retention.ms", "-1"));
+        await(admin.createTopics(List.of(created)).all(), "creating topic '" + topic + "'");
+        // The consumer retries until each partition has a leader.
+        try (var consumer = consumer()) {
+            consumer.endOffsets(partitions(topic));
+        }
+    }
+
+    @Override
+    public Writer writer(List<String> topics, boolean isBatched) {
+        Map<String, Object> settings = new HashMap<>(connect.clientConfig(Map.of()));
+        settings.putAll(Map.of("acks", "all", "batch.size", BATCH_BYTES, "linger.ms", isBatched ? FILL_LINGER_MS : 0));
+        return new ProducerWriter(
+                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()), topics);
+    }
+
+    @Override
+    public Reader reader(String topic) {
+        var consumer = consumer();
+        consumer.assign(partitions(topic));
+        consumer.assignment().forEach(partition -> consumer.seek(partition, 0));
+        return new ConsumerReader(consumer);
+    }
+
+    private KafkaConsumer<byte[], byte[]> consumer() {
+        Map<String, Object> settings = new HashMap<>(connect.clientConfig(Map.of()));
+        settings.remove("group.id");
+        settings.put("isolation.level", "read_committed");
+        settings.put("allow.auto.create.topics", false);
+        settings.put("max.poll.records", 10_000);
+        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    @Override
+    public boolean hasCommittedAll(String group, List<String> topics) {
+        Map<TopicPartition, OffsetAndMetadata> committed = await(
+                admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
+                "reading the offsets of '" + group + "'");
+        return topics.stream().flatMap(topic -> partitions(topic).stream()).allMatch(partition -> {
+            OffsetAndMetadata offset = committed.get(partition);
+            return (offset == null ? 0 : offset.offset()) >= endOffsets.getOrDefault(partition, 0L);
+        });
+    }
+
+    @Override
+    public void deleteAll(String prefix) {
+        List<String> topics = await(admin.listTopics().names(), "listing topics").stream()
+                .filter(topic -> topic.startsWith(prefix))
+                .toList();
+        for (KafkaFuture<Void> deletion :
+                admin.deleteTopics(topics).topicNameValues().values()) {
+            try {
+                await(deletion, "deleting the topics '" + prefix + "*'");
+            } catch (CommandFailure failure) {
+                // A broker may still list a topic that was deleted a moment ago.
+                if (failure.exitCode() != ExitCode.NOT_FOUND) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    private static List<TopicPartition> partitions(String topic) {
+        return IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
+    }
+
+    private <T> T await(KafkaFuture<T> future, String operation) {
+        return KafkaFailures.await(future, operation, connect.bootstrap());
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+
+    private final class ProducerWriter implements Writer {
+        private final KafkaProducer<byte[], byte[]> producer;
+        private final List<String> topics;
+        // Written by the thread of the producer, and read after it has ended.
+        private final long[][] ends;
+        private final AtomicReference<@Nullable Exception> firstError = new AtomicReference<>();
+        private long keyless;
+
+        ProducerWriter(KafkaProducer<byte[], byte[]> producer, List<String> topics) {
+            this.producer = producer;
+            this.topics = topics;
+            this.ends = new long[topics.size()][PARTITIONS];
+        }
+
+        @Override
+        public void append(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {
+            requireNoError();
+            Integer partition = key == null ? Integer.valueOf((int) (keyless++ % PARTITIONS)) : null;
+            producer.send(new ProducerRecord<>(topics.get(topic), partition, timestampMs, key, value), (at, error) -> {
+                if (error == null) {
+                    ends[topic][at.partition()] = at.offset() + 1;
+                } else {
+                    firstError.compareAndSet(null, error);
+                }
+            });
+        }
+
+        private void requireNoError() {
+            Exception error = firstError.get();
+            if (error != null) {
+                throw KafkaFailures.of(error, "writing to " + topics, connect.bootstrap());
+            }
+        }
+
+        @Override
+        public void close() {
+            producer.close();
+            requireNoError();
+            for (int topic = 0; topic < ends.length; topic++) {
+                for (TopicPartition partition : partitions(topics.get(topic))) {
+                    endOffsets.merge(partition, ends[topic][partition.partition()], Math::max);
+                }
+            }
+        }
+    }
+
+    private record ConsumerReader(KafkaConsumer<byte[], byte[]> consumer) implements Reader {
+        @Override
+        public void poll(long timeoutMs, Receiver receiver) {
+            consumer.poll(Duration.ofMillis(timeoutMs))
+                    .forEach(record ->
+                            receiver.accept(Objects.requireNonNullElse(record.key(), NO_KEY), record.value()));
+        }
+
+        @Override
+        public boolean isAtEnd() {
+            return consumer.endOffsets(consumer.assignment()).entrySet().stream()
+                    .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+        }
+
+        @Override
+        public void close() {
+            consumer.close();
+        }
+    }
+}
