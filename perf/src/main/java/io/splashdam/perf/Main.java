@@ -29,6 +29,7 @@ public final class Main {
     /** Runs a command line to its end. Returns the exit code. */
     public static int run(Terminal terminal, String... args) {
         var root = new CommandLine(new PerfCommand());
+        root.addSubcommand(new CompareCommand(terminal));
         root.addSubcommand(new ProduceLoadCommand(terminal));
         root.addSubcommand(new ConsumeLoadCommand(terminal));
         root.addSubcommand(new LatencyLoadCommand(terminal));

@@ -19,6 +19,14 @@ class PerfCommandLineTest {
             strings = {
                 "",
                 "fly",
+                "compare --pairs 0",
+                "compare --scale 0",
+                "compare --cluster 2",
+                "compare --broker-pid 1",
+                "compare --against b:1 --kafka-set a=b",
+                "compare --report no/such/directory.html",
+                "compare --dir target --workloads produce,fly",
+                "compare --dir target --repository nowhere",
                 "produce",
                 "produce --embedded a --bootstrap b:1",
                 "produce --bootstrap b:1 --records 0",
@@ -59,6 +67,7 @@ class PerfCommandLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"produce", "consume", "latency", "transactions", "streams", "nexmark"})
+    @ValueSource(strings = {"compare", "produce", "consume", "latency", "transactions", "streams"})
     void helpHasExamples(String load) {
         assertThat(run(load, "--help")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("Examples:", "splashdam perf " + load);

@@ -61,7 +61,7 @@ public final class KafkaProduct implements Product {
             settings.put("transaction.state.log.replication.factor", "1");
             settings.put("transaction.state.log.min.isr", "1");
         }
-        // Kafka's guide recommends this for a single application. The default would delay each start by 3 s.
+        // This is Splashdam's default. Kafka's would delay the start of each streams application by 3 s.
         settings.put("group.initial.rebalance.delay.ms", "0");
         // By default, the files of a deleted topic stay for a minute. They would fill the disk, and would be deleted
         // during a later measurement.

@@ -5,17 +5,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Owns a temporary directory and child processes. Closing it kills the processes and deletes the directory. This also
- * happens when the JVM exits, for example after Ctrl-C. The methods are synchronized because of that shutdown hook.
+ * happens when the JVM exits, for example after Ctrl-C; the thread that has created the workspace is then interrupted.
+ * The methods are synchronized because of that shutdown hook.
  */
 public final class Workspace implements AutoCloseable {
+    private static final long OWNER_TIMEOUT_S = 5;
+
+    private final Thread owner = Thread.currentThread();
+    private final CountDownLatch ownerFinished = new CountDownLatch(1);
     private final Path directory;
-    private final Thread shutdownHook = new Thread(this::release, "perf-cleanup");
+    private final Thread shutdownHook = new Thread(this::onShutdown, "perf-cleanup");
     private final List<Process> processes = new ArrayList<>();
     private final List<Runnable> cleanups = new ArrayList<>();
     private boolean isClosed;
+    private boolean isReleased;
 
     private Workspace(Path directory) {
         this.directory = directory;
@@ -84,10 +92,27 @@ public final class Workspace implements AutoCloseable {
         }
     }
 
+    /** Lets the owner close its clients first. Otherwise they could create a deleted topic again. */
+    private void onShutdown() {
+        killProcesses();
+        owner.interrupt();
+        try {
+            ownerFinished.await(OWNER_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        release();
+    }
+
+    private synchronized void killProcesses() {
+        isClosed = true;
+        processes.forEach(Workspace::kill);
+    }
+
     private synchronized void release() {
-        if (!isClosed) {
-            isClosed = true;
-            processes.forEach(Workspace::kill);
+        if (!isReleased) {
+            isReleased = true;
+            killProcesses();
             delete(directory);
             cleanups.forEach(Runnable::run);
         }
@@ -95,11 +120,13 @@ public final class Workspace implements AutoCloseable {
 
     @Override
     public void close() {
-        release();
+        ownerFinished.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException e) {
-            // The JVM is already exiting.
+            // The JVM is exiting, and the hook does the rest.
+            return;
         }
+        release();
     }
 }

@@ -25,9 +25,17 @@ public interface ComparedWorkload extends AutoCloseable {
         return false;
     }
 
-    /** Returns true if this workload also runs on brokers that have just started. */
+    /**
+     * Returns true if this workload also runs on brokers that have just started. Each such turn uses a new instance,
+     * and has no warm-up.
+     */
     default boolean isMeasuredCold() {
         return false;
+    }
+
+    /** Returns false if one pair is enough, because further turns would only read the same value again. */
+    default boolean isRepeated() {
+        return true;
     }
 
     /** Returns the most disk space that one replica of one side uses at a time. */

@@ -20,6 +20,9 @@ public record Metric(String key, String label, String unit, boolean isHigherBett
     /** The median latency. */
     public static final Metric P50 = new Metric("p50", "p50", "ms", false);
 
+    /** The 90th percentile of the latency. */
+    public static final Metric P90 = new Metric("p90", "p90", "ms", false);
+
     /** The 99th percentile of the latency. */
     public static final Metric P99 = new Metric("p99", "p99", "ms", false);
 

@@ -4,6 +4,7 @@ import io.splashdam.cli.shell.ConnectOptions;
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.measure.ProcessFigures;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,24 @@ public record Side(
     /** Returns the ids of the brokers' processes. The list is empty if they are unknown. */
     public List<Long> pids() {
         return cluster != null ? cluster.pids() : givenPids;
+    }
+
+    /** Returns the resident memory of the brokers in units of 10⁶ bytes, if it is known. */
+    public OptionalDouble residentMb() {
+        long bytes = usage().residentBytes();
+        return bytes > 0 ? OptionalDouble.of(bytes / 1e6) : OptionalDouble.empty();
+    }
+
+    /** Returns the Java options of the brokers that size the heap and select the collector. */
+    public String heapOptions() {
+        if (cluster == null) {
+            return "heap unknown";
+        }
+        return String.join(
+                " ",
+                cluster.commandLine().stream()
+                        .filter(word -> word.matches("-Xm[sx].*|-XX:\\+Use.*GC"))
+                        .toList());
     }
 
     /** Returns the sum of the resource usage of the brokers since their start. It is zero if it is unknown. */

@@ -80,6 +80,16 @@ public final class KafkaLatencyLoad implements Load {
         var times = new DueTimes(loadPlan, meter, isOneInFlight);
         var reading = new Thread(() -> read(times, meter), "perf-consumer");
         reading.start();
+        try {
+            sendAll(times, meter);
+            times.awaitAll();
+        } finally {
+            consumer.wakeup();
+            reading.join();
+        }
+    }
+
+    private void sendAll(DueTimes times, Meter meter) throws LoadFailure, InterruptedException {
         times.sendAll((index, dueNs) -> producer.send(
                 new ProducerRecord<>(
                         topic.name(),
@@ -91,9 +101,6 @@ public final class KafkaLatencyLoad implements Load {
                     }
                 }));
         producer.flush();
-        times.awaitAll();
-        consumer.wakeup();
-        reading.join();
     }
 
     private void read(DueTimes times, Meter meter) {

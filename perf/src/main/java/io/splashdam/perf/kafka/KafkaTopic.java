@@ -107,7 +107,8 @@ public final class KafkaTopic implements AutoCloseable {
                 .toList();
     }
 
-    String durability() {
+    /** Returns {@code fsync} or {@code os}. */
+    public String durability() {
         return durability;
     }
 

@@ -1,0 +1,192 @@
+package io.splashdam.perf;
+
+import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.cli.shell.Json;
+import io.splashdam.cli.shell.OutputOptions;
+import io.splashdam.cli.shell.Terminal;
+import io.splashdam.cli.shell.Words;
+import io.splashdam.perf.cluster.Workspace;
+import io.splashdam.perf.compare.Bench;
+import io.splashdam.perf.compare.ComparedWorkload;
+import io.splashdam.perf.compare.Comparison;
+import io.splashdam.perf.compare.Machine;
+import io.splashdam.perf.compare.Report;
+import io.splashdam.perf.compare.broker.BrokerWorkloads;
+import io.splashdam.perf.compare.report.TextReport;
+import io.splashdam.perf.jars.FetchOptions;
+import io.splashdam.perf.load.LoadFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code perf compare}. */
+@Command(
+        name = "compare",
+        description = "Run the same workloads on Splashdam and on Apache Kafka in turns, and print the ratios.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  splashdam perf compare --quick --report report.html",
+            "  splashdam perf compare --workloads produce,latency --pairs 5 --json report.json",
+            "  splashdam perf compare --cluster 3",
+            "  splashdam perf compare --quick --against kafka.example.com:9092",
+            "  splashdam perf compare --from report.json --report report.html --markdown report.md",
+            "",
+            "Workloads: produce-100b, produce-1kb, produce-durable, consume-1kb, consume-prefetch, batch-1, batch-50,",
+            "latency-single, latency-durable, latency-rate, transactions, memory, startup, failover-leader,",
+            "failover-controller. perf/README.md describes them, and the streams workloads.",
+            "The exit code is 1 if a workload has failed. The results of all others are still reported."
+        })
+final class CompareCommand implements Callable<Integer> {
+    private static final long QUICK_WARM_UP_RECORDS = 10_000_000;
+    private static final long FULL_WARM_UP_RECORDS = 20_000_000;
+
+    /** For journals, internal topics and state stores. */
+    private static final long DISK_RESERVE_BYTES = 1_000_000_000;
+
+    private final Terminal terminal;
+
+    @Option(
+            names = "--quick",
+            description = "Use fewer workloads, shorter turns and half the warm-up: about 5 minutes instead of 20.")
+    private boolean isQuick;
+
+    @Option(
+            names = "--workloads",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Names of workloads, their parts before the hyphen, 'streams' or 'all'.")
+    private List<String> workloads = new ArrayList<>();
+
+    @Option(names = "--pairs", paramLabel = "COUNT", description = "Turns of each side (default: 5; 3 with --quick).")
+    private @Nullable Integer pairs;
+
+    @Option(
+            names = "--scale",
+            paramLabel = "FACTOR",
+            description = "Multiplies the number of records of each turn and each warm-up (default: 1).")
+    private double scale = 1;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Directory for temporary data, on the disk that is to be measured (default: the current).")
+    private Path directory = Path.of("");
+
+    @Option(names = "--from", paramLabel = "FILE", description = "Measure nothing, and report what --json has saved.")
+    private @Nullable Path saved;
+
+    @Mixin
+    private ContenderOptions contenders = new ContenderOptions();
+
+    @Mixin
+    private ReportFiles files = new ReportFiles();
+
+    @Mixin
+    private FetchOptions fetch = new FetchOptions();
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    CompareCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (pairs != null && pairs < 1) {
+            throw CommandFailure.usage("--pairs " + pairs + " is too small", "use at least 1");
+        }
+        if (!(scale > 0 && scale <= 1_000)) {
+            throw CommandFailure.usage("--scale " + scale + " is out of range", "use more than 0, and at most 1000");
+        }
+        contenders.validate();
+        files.validate();
+        Report report = saved != null ? Report.read(saved) : measure();
+        if (output.isJson()) {
+            terminal.out().println(Json.line(report));
+        } else {
+            TextReport.print(report, terminal.out());
+        }
+        files.write(report);
+        boolean hasFailed = saved == null && report.results().stream().anyMatch(result -> result.failure() != null);
+        return (hasFailed ? ExitCode.FAILED : ExitCode.OK).number();
+    }
+
+    private Report measure() throws Exception {
+        // The clients log each retry, which would hide the progress and slow down the side that causes it.
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache.kafka", "error");
+        try (Workspace workspace = openWorkspace()) {
+            try {
+                return compare(new Bench(isQuick, scale, workspace, fetch.cache(terminal.err()), terminal.err()));
+            } catch (LoadFailure | IOException | RuntimeException e) {
+                if (workspace.isClosed()) {
+                    throw new CommandFailure(ExitCode.FAILED, "the comparison was interrupted", "");
+                }
+                throw e instanceof LoadFailure ? new CommandFailure(ExitCode.FAILED, "" + e.getMessage(), "") : e;
+            }
+        }
+    }
+
+    private Workspace openWorkspace() {
+        try {
+            return Workspace.in(directory.toAbsolutePath());
+        } catch (IOException e) {
+            throw CommandFailure.usage(
+                    "cannot create a directory in " + directory.toAbsolutePath(), "choose another with --dir");
+        }
+    }
+
+    private Report compare(Bench bench) throws Exception {
+        int nodes = contenders.nodes();
+        var selection = WorkloadSelection.of(workloads, bench, nodes);
+        long warmUpRecords = bench.amount(QUICK_WARM_UP_RECORDS, FULL_WARM_UP_RECORDS);
+        ComparedWorkload warmUp = new BrokerWorkloads(bench, nodes).warmUp(warmUpRecords);
+        Path data = bench.workspace().directory();
+        requireSpace(data, Stream.concat(Stream.of(warmUp), selection.workloads().stream()));
+        var run = new Report.Run(
+                commandLine(),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                isQuick,
+                pairs != null ? pairs : isQuick ? 3 : 5,
+                nodes,
+                warmUpRecords,
+                Machine.current(data));
+        return new Comparison(run, contenders.splashdam(bench), contenders.other(bench), bench)
+                .run(new Comparison.Plan(selection::workloads, selection.hasStartup(), warmUp), files::write);
+    }
+
+    /** Both sides may hold the data of a workload at the same time. */
+    private void requireSpace(Path data, Stream<ComparedWorkload> selected) throws IOException {
+        long largest = selected.mapToLong(ComparedWorkload::diskBytes).max().orElse(0);
+        long needed = 2 * contenders.nodes() * largest + DISK_RESERVE_BYTES;
+        long free = Files.getFileStore(data).getUsableSpace();
+        if (free < needed) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    data.getParent() + " has " + Words.bytes(free) + " free, but " + Words.bytes(needed) + " are needed",
+                    "choose another directory with --dir, or a smaller --scale");
+        }
+    }
+
+    /** Returns the command line without the credentials of a repository. */
+    private String commandLine() {
+        String arguments = String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
+        return "bin/splashdam perf " + arguments.replaceAll("//[^/ ]*@", "//");
+    }
+}

@@ -1,0 +1,78 @@
+package io.splashdam.perf.compare;
+
+import io.splashdam.perf.compare.Result.Setup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the turns of one workload. After a failure it has no figures, because the remaining ones might be biased. */
+final class Tally {
+    private final String name;
+    private final String title;
+    private final String unit;
+    private final boolean isStreams;
+    private final boolean isCold;
+    private final Turns splashdam = new Turns();
+    private final Turns other = new Turns();
+    private @Nullable String failure;
+    private @Nullable String skipped;
+
+    Tally(ComparedWorkload workload, boolean isCold) {
+        this(workload.name(), workload.title(), workload.unit(), workload.isStreams(), isCold);
+    }
+
+    Tally(String name, String title, String unit, boolean isStreams, boolean isCold) {
+        this.name = name;
+        this.title = title;
+        this.unit = unit;
+        this.isStreams = isStreams;
+        this.isCold = isCold;
+    }
+
+    private static final class Turns {
+        final List<Map<Metric, Double>> figures = new ArrayList<>();
+        Setup setup = Setup.UNKNOWN;
+
+        /** Returns an empty list unless each turn has a finite value, so that the pairs are not shifted. */
+        List<Double> values(Metric metric) {
+            List<Double> values = figures.stream()
+                    .map(turn -> turn.getOrDefault(metric, Double.NaN))
+                    .toList();
+            return values.stream().allMatch(Double::isFinite) ? values : List.of();
+        }
+    }
+
+    void add(boolean isSplashdam, Setup setup, Map<Metric, Double> figures) {
+        Turns turns = isSplashdam ? splashdam : other;
+        turns.setup = setup;
+        turns.figures.add(figures);
+    }
+
+    void fail(String reason) {
+        if (failure == null) {
+            failure = reason;
+        }
+    }
+
+    void skip(String reason) {
+        skipped = reason;
+    }
+
+    /** Returns whether more turns are useful. */
+    boolean isOpen() {
+        return failure == null && skipped == null;
+    }
+
+    Result result() {
+        List<Figure> figures = Stream.concat(splashdam.figures.stream(), other.figures.stream())
+                .flatMap(turn -> turn.keySet().stream())
+                .distinct()
+                .filter(metric -> isOpen())
+                .map(metric -> new Figure(metric, splashdam.values(metric), other.values(metric)))
+                .toList();
+        return new Result(
+                name, title, unit, isStreams, isCold, splashdam.setup, other.setup, figures, failure, skipped);
+    }
+}

@@ -1,0 +1,143 @@
+package io.splashdam.perf.kafka;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.load.TopicPlan;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+
+/** Creates, inspects and deletes the topics of a comparison. Methods throw {@link CommandFailure} if a request fails. */
+public final class TopicAdmin implements AutoCloseable {
+    private static final int TIMEOUT_MS = 30_000;
+    private static final long AWAIT_TIMEOUT_NS = 90_000_000_000L;
+    private static final long RETRY_MS = 20;
+
+    private final ConnectOptions connect;
+    private final Admin admin;
+
+    /** Connects to a cluster. */
+    public TopicAdmin(ConnectOptions connect) {
+        this.connect = connect;
+        this.admin = connect.admin(TIMEOUT_MS, 5_000);
+    }
+
+    /**
+     * Creates a topic, and blocks until the leaders of all its partitions answer. Closing the result does not delete it.
+     */
+    public KafkaTopic create(String name, int partitions, int replicas, Map<String, String> settings)
+            throws LoadFailure, InterruptedException {
+        var topic = new NewTopic(name, partitions, (short) replicas).configs(settings);
+        await(admin.createTopics(List.of(topic)).all(), "creating topic '" + name + "'");
+        awaitTrue("the leaders of '" + name + "' did not answer", () -> endOffsetSum(name, partitions) >= 0);
+        return KafkaTopic.prepare(connect, new TopicPlan(name, partitions, null, true));
+    }
+
+    /**
+     * Blocks until the end offsets of a topic's partitions add up to a number. They can lag behind the acknowledgements,
+     * for example until followers have fetched a record that was sent with {@code acks=1}.
+     *
+     * @throws LoadFailure if the sum stays lower, or is higher
+     */
+    public void awaitEndOffsetSum(String topic, int partitions, long expected)
+            throws LoadFailure, InterruptedException {
+        String problem = "the end offsets of '" + topic + "' did not add up to " + expected;
+        awaitTrue(problem, () -> endOffsetSum(topic, partitions) >= expected);
+        long actual = endOffsetSum(topic, partitions);
+        if (actual != expected) {
+            throw new LoadFailure(problem + ", but to " + actual, null);
+        }
+    }
+
+    private long endOffsetSum(String topic, int partitions) {
+        Map<TopicPartition, OffsetSpec> latest = IntStream.range(0, partitions)
+                .boxed()
+                .collect(toMap(partition -> new TopicPartition(topic, partition), partition -> OffsetSpec.latest()));
+        return await(admin.listOffsets(latest).all(), "listing the offsets of '" + topic + "'").values().stream()
+                .mapToLong(end -> end.offset())
+                .sum();
+    }
+
+    /** Returns the node id of the leader of each partition of a topic, in the order of the partitions. */
+    public List<Integer> leaders(String topic) {
+        return partitions(List.of(topic)).stream()
+                .map(partition -> partition.leader() == null ? -1 : partition.leader().id())
+                .toList();
+    }
+
+    /** Returns the node id of the active controller. */
+    public int activeController() {
+        return await(admin.describeMetadataQuorum().quorumInfo(), "describing the quorum")
+                .leaderId();
+    }
+
+    /** Blocks until all replicas of all topics are in sync. */
+    public void awaitInSync() throws LoadFailure, InterruptedException {
+        awaitTrue("some replicas did not get in sync", () -> partitions(names()).stream()
+                .allMatch(partition -> partition.isr().size() == partition.replicas().size()));
+    }
+
+    /** Deletes all topics whose names begin with a prefix. */
+    public void deleteAll(String prefix) {
+        List<String> found = names().stream().filter(name -> name.startsWith(prefix)).toList();
+        try {
+            await(admin.deleteTopics(found).all(), "deleting " + found);
+        } catch (CommandFailure failure) {
+            // A broker may still list a topic that has just been deleted.
+            if (failure.exitCode() != ExitCode.NOT_FOUND) {
+                throw failure;
+            }
+        }
+    }
+
+    private Collection<String> names() {
+        return await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics");
+    }
+
+    private List<TopicPartitionInfo> partitions(Collection<String> topics) {
+        return await(admin.describeTopics(topics).allTopicNames(), "describing " + topics).values().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
+    }
+
+    /** Repeats a check. A topic may be unknown at first, because brokers learn of it after the controller. */
+    private static void awaitTrue(String problem, BooleanSupplier check) throws LoadFailure, InterruptedException {
+        long startNs = System.nanoTime();
+        while (System.nanoTime() - startNs < AWAIT_TIMEOUT_NS) {
+            try {
+                if (check.getAsBoolean()) {
+                    return;
+                }
+            } catch (CommandFailure failure) {
+                if (failure.exitCode() != ExitCode.NOT_FOUND) {
+                    throw failure;
+                }
+            }
+            Thread.sleep(RETRY_MS);
+        }
+        throw new LoadFailure(problem + " within " + AWAIT_TIMEOUT_NS / 1_000_000_000 + " s", null);
+    }
+
+    private <T> T await(KafkaFuture<T> future, String what) {
+        return KafkaFailures.await(future, what, connect.bootstrap());
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+}

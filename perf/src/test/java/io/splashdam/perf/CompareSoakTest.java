@@ -1,0 +1,84 @@
+package io.splashdam.perf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.perf.cluster.SplashdamProduct;
+import io.splashdam.perf.compare.Figure;
+import io.splashdam.perf.compare.Metric;
+import io.splashdam.perf.compare.Report;
+import io.splashdam.perf.compare.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code perf compare} with few records against Apache Kafka, which it downloads unless it is in the cache. */
+@Tag("soak")
+class CompareSoakTest {
+    @TempDir
+    Path directory;
+
+    /** The real launcher would start Maven inside the build that runs this test. */
+    @BeforeEach
+    void writeLauncher() throws IOException {
+        Path launcher = Files.writeString(
+                directory.resolve("launcher"),
+                "#!/bin/sh\nexec \"$JAVA_HOME/bin/java\" -Xmx160m -XX:TieredStopAtLevel=1 -cp '"
+                        + System.getProperty("java.class.path") + "' io.splashdam.cli.Main \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        System.setProperty(SplashdamProduct.LAUNCHER_PROPERTY, launcher.toString());
+    }
+
+    @AfterEach
+    void forgetLauncher() {
+        System.clearProperty(SplashdamProduct.LAUNCHER_PROPERTY);
+    }
+
+    @Test
+    void everyBrokerWorkloadRunsOnBothProducts() throws Exception {
+        Report report = compare("--workloads", "produce,consume,batch,latency,transactions,memory,startup");
+
+        assertThat(report.results()).filteredOn(result -> !result.isCold()).hasSize(12);
+        assertThat(report.results()).filteredOn(Result::isCold).hasSize(2);
+        assertThat(report.results())
+                .filteredOn(result -> result.other().durability().equals("fsync"))
+                .extracting(Result::workload)
+                .containsExactly("produce-durable", "latency-durable");
+    }
+
+    @Test
+    void clustersLoseNoAcknowledgedRecordWithTheirLeader() throws Exception {
+        Report report = compare("--cluster", "3", "--workloads", "failover");
+
+        assertThat(report.results()).hasSize(2).allMatch(result -> result.figure(Metric.GAP).isPresent());
+    }
+
+    private Report compare(String... options) throws Exception {
+        Path data = directory.resolve("data");
+        Path json = directory.resolve("report.json");
+        List<String> words = new ArrayList<>(List.of("compare", "--quick", "--pairs", "1", "--scale", "0.01"));
+        words.addAll(List.of("--dir", data.toString(), "--json", json.toString(), "-o", "json"));
+        words.addAll(List.of(options));
+
+        LoadsTest.lastLine(words.toArray(String[]::new));
+
+        Report report = Report.read(json);
+        assertThat(report.isComplete()).isTrue();
+        for (Result result : report.results()) {
+            assertThat(result.figures()).as(result.toString()).isNotEmpty();
+            for (Figure figure : result.figures()) {
+                assertThat(figure.splashdam()).hasSize(1);
+                assertThat(figure.other()).hasSize(1);
+            }
+        }
+        assertThat(data).isEmptyDirectory();
+        assertThat(ProcessHandle.current().children()).isEmpty();
+        return report;
+    }
+}
