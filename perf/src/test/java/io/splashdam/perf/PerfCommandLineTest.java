@@ -66,8 +66,7 @@ class PerfCommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce", "consume", "latency", "transactions", "streams", "nexmark"})
-    @ValueSource(strings = {"compare", "produce", "consume", "latency", "transactions", "streams"})
+    @ValueSource(strings = {"compare", "produce", "consume", "latency", "transactions", "streams", "nexmark"})
     void helpHasExamples(String load) {
         assertThat(run(load, "--help")).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("Examples:", "splashdam perf " + load);

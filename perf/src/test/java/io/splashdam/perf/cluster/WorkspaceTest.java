@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 class WorkspaceTest {
     @Test
     void closeEndsProcessesAndDeletesOnlyItsOwnFiles(@TempDir Path parent) throws IOException {
-        Path foreign = Files.writeString(Files.createDirectory(parent.resolve("foreign")).resolve("file"), "text");
+        Path foreign = Files.writeString(
+                Files.createDirectory(parent.resolve("foreign")).resolve("file"), "text");
         var workspace = Workspace.in(parent);
         Files.createSymbolicLink(workspace.newDirectory("node").resolve("link"), foreign.getParent());
         Process process = workspace.start(new ProcessBuilder("cat"));

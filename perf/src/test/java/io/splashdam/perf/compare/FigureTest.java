@@ -33,12 +33,15 @@ class FigureTest {
 
     @Test
     void onePairProvesNothing() {
-        assertThat(new Figure(Metric.RATE, List.of(9.0), List.of(1.0)).verdict()).isEqualTo(Verdict.SINGLE);
+        assertThat(new Figure(Metric.RATE, List.of(9.0), List.of(1.0)).verdict())
+                .isEqualTo(Verdict.SINGLE);
     }
 
     @Test
     void unknownAndZeroValuesHaveNoRatio() {
-        assertThat(new Figure(Metric.BROKER_CPU, List.of(1.0), List.of()).ratio()).isNull();
-        assertThat(new Figure(Metric.BROKER_CPU, List.of(0.0), List.of(1.0)).ratio()).isNull();
+        assertThat(new Figure(Metric.BROKER_CPU, List.of(1.0), List.of()).ratio())
+                .isNull();
+        assertThat(new Figure(Metric.BROKER_CPU, List.of(0.0), List.of(1.0)).ratio())
+                .isNull();
     }
 }

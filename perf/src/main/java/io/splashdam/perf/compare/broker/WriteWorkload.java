@@ -41,7 +41,6 @@ record WriteWorkload(
         return plan.records() * recordsPerUnit * (plan.recordBytes() + RECORD_OVERHEAD_BYTES);
     }
 
-
     @Override
     public long warmUp(Side side) throws Exception {
         long done = 0;

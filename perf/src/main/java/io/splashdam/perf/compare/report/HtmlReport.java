@@ -97,7 +97,8 @@ public final class HtmlReport {
                 wording.ourName(), wording.otherName());
         new Plots(report)
                 .pictures()
-                .forEach(picture -> page.append("<figure>").append(picture.toSvg()).append("</figure>\n"));
+                .forEach(picture ->
+                        page.append("<figure>").append(picture.toSvg()).append("</figure>\n"));
     }
 
     private void addTable() {
@@ -163,7 +164,10 @@ public final class HtmlReport {
     }
 
     private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
     }
 
     private static String styleSheet() {

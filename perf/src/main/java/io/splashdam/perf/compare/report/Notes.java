@@ -73,7 +73,8 @@ record Notes(Report report) {
         if (half == 0) {
             return false;
         }
-        double later = Spread.of(values.subList(values.size() - half, values.size())).median();
+        double later =
+                Spread.of(values.subList(values.size() - half, values.size())).median();
         return later < WARMING_SHARE * Spread.of(values.subList(0, half)).median();
     }
 

@@ -22,7 +22,8 @@ import java.util.function.Predicate;
 
 /** Draws the pictures of a report. A chart without figures is left out. */
 record Plots(Report report) {
-    private static final Map<Metric, Double> PERCENTILES = Map.of(Metric.P50, 50.0, Metric.P90, 90.0, Metric.P99, 99.0, Metric.P999, 99.9);
+    private static final Map<Metric, Double> PERCENTILES =
+            Map.of(Metric.P50, 50.0, Metric.P90, 90.0, Metric.P99, 99.0, Metric.P999, 99.9);
 
     List<Picture> pictures() {
         Predicate<Result> warm = result -> !result.isStreams() && !result.isCold();
@@ -61,7 +62,8 @@ record Plots(Report report) {
                                 label(result, figure), List.of(bar(figure.splashdam()), bar(figure.other())))))
                 .toList();
         if (!rows.isEmpty()) {
-            List<String> names = List.of(report.splashdam().name(), report.other().name());
+            List<String> names =
+                    List.of(report.splashdam().name(), report.other().name());
             charts.add(new BarChart(title, names, rows, scaling));
         }
     }
@@ -70,7 +72,8 @@ record Plots(Report report) {
         String ratio = Wording.ratio(figure);
         String doubt = figure.verdict() == Figure.Verdict.UNCLEAR ? ", unclear" : "";
         String ours = result.splashdam().durability();
-        String durability = ours.isEmpty() ? "" : " (" + ours + " / " + result.other().durability() + ")";
+        String durability =
+                ours.isEmpty() ? "" : " (" + ours + " / " + result.other().durability() + ")";
         return result.title() + durability + (ratio.isEmpty() ? "" : ": " + ratio + doubt);
     }
 
@@ -99,7 +102,8 @@ record Plots(Report report) {
             Result result, Report.Program program, Result.Setup setup, Function<Figure, List<Double>> side) {
         List<Series.Point> points = PERCENTILES.entrySet().stream()
                 .flatMap(percentile -> result.figure(percentile.getKey()).map(side).stream()
-                        .map(values -> new Series.Point(percentile.getValue(), bar(values).value())))
+                        .map(values -> new Series.Point(
+                                percentile.getValue(), bar(values).value())))
                 .sorted(Comparator.comparingDouble(Series.Point::x))
                 .toList();
         return new Series(program.name() + ", " + setup.durability(), points);

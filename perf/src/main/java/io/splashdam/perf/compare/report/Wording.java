@@ -85,9 +85,13 @@ record Wording(Report report) {
         List<String> lines = new ArrayList<>();
         addLines(lines, "Durability", result, Result.Setup::durability);
         addLines(lines, "Settings", result, Result.Setup::settings);
-        addLines(lines, "Warm-up", result, setup -> setup.warmUp() == 0
-                ? ""
-                : Numbers.brief((double) setup.warmUp()) + " " + result.unit() + " of this workload");
+        addLines(
+                lines,
+                "Warm-up",
+                result,
+                setup -> setup.warmUp() == 0
+                        ? ""
+                        : Numbers.brief((double) setup.warmUp()) + " " + result.unit() + " of this workload");
         return lines;
     }
 

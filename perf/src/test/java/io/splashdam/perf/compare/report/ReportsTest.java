@@ -45,7 +45,8 @@ class ReportsTest {
             new Report.Program("Kafka", "java -Xmx1G", Map.of("a", "b")),
             List.of(
                     new Result("produce-100b", "Produce", "records", false, false, OURS, THEIRS, FIGURES, null, null),
-                    new Result("map", "Map", "records", true, false, OURS, THEIRS, List.of(), "Kafka: <script>", null)));
+                    new Result(
+                            "map", "Map", "records", true, false, OURS, THEIRS, List.of(), "Kafka: <script>", null)));
 
     @TempDir
     Path directory;
@@ -55,7 +56,9 @@ class ReportsTest {
         Path file = Files.writeString(directory.resolve("report.json"), Json.line(REPORT));
 
         assertThat(Report.read(file)).isEqualTo(REPORT);
-        assertThat(file).content().contains("\"ratio\":{\"median\":0.375", "\"verdict\":\"WORSE\"", "\"is_cold\":false");
+        assertThat(file)
+                .content()
+                .contains("\"ratio\":{\"median\":0.375", "\"verdict\":\"WORSE\"", "\"is_cold\":false");
     }
 
     @Test
@@ -71,7 +74,9 @@ class ReportsTest {
         TextReport.print(REPORT, new PrintStream(text, true, StandardCharsets.UTF_8));
 
         assertThat(List.of(
-                        text.toString(StandardCharsets.UTF_8), MarkdownReport.render(REPORT), HtmlReport.render(REPORT)))
+                        text.toString(StandardCharsets.UTF_8),
+                        MarkdownReport.render(REPORT),
+                        HtmlReport.render(REPORT)))
                 .allSatisfy(form -> assertThat(form)
                         .contains("Splashdam is ahead in 0 of 2 figures, and Kafka in 1")
                         .contains("0.38", "unclear: the range includes 1", "unknown", "Failed on Kafka")
