@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * limit can therefore be exceeded for a short time, for which the process reserves some descriptors.
  */
 public final class OpenFiles {
-    /** The maximum number of unused files without unforced bytes that stay open, even if the limit is higher. */
+    /** The number of open files above which unused ones without unforced bytes are closed, even below the limit. */
     private static final int MAX_IDLE_FILES = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger(OpenFiles.class);
@@ -28,6 +28,7 @@ public final class OpenFiles {
 
     // Guarded by this. Files are opened and closed rarely, by the append thread and by readers.
     private final Set<PooledFile> open = new HashSet<>();
+    private int maxCountWithoutTrim;
     private long clock;
     private long forcedCloses;
 
@@ -36,6 +37,7 @@ public final class OpenFiles {
         this.disk = disk;
         this.maxOpenFiles = maxOpenFiles;
         this.maxIdleFiles = Math.min(MAX_IDLE_FILES, maxOpenFiles);
+        this.maxCountWithoutTrim = maxIdleFiles;
     }
 
     /** Returns the disk on which files are opened. */
@@ -91,10 +93,14 @@ public final class OpenFiles {
     }
 
     void opened(PooledFile file) {
+        boolean isTrimDue;
         synchronized (this) {
             open.add(file);
+            isTrimDue = open.size() > maxCountWithoutTrim;
         }
-        trim();
+        if (isTrimDue) {
+            trim();
+        }
     }
 
     /** Closes unused files if there are too many of them. Also called after forces, which make more files closable. */
@@ -103,6 +109,15 @@ public final class OpenFiles {
         if (excess > 0) {
             closeIdle(leastRecentlyUsedFirst(), excess + maxIdleFiles / 8);
         }
+        postponeTrim();
+    }
+
+    /**
+     * A trim sorts all open files, but cannot close those with unforced bytes. If many of them remain, the next trim
+     * waits until an eighth more are open. Otherwise each opened file would cause another sort.
+     */
+    private synchronized void postponeTrim() {
+        maxCountWithoutTrim = open.size() > maxIdleFiles ? open.size() + open.size() / 8 : maxIdleFiles;
     }
 
     private static int closeIdle(List<PooledFile> candidates, int wanted) {

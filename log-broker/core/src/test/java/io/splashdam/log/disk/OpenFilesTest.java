@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OpenFilesTest {
-    private final OpenFiles pool = new OpenFiles(new MemoryDisk(), 8);
+    private OpenFiles pool = new OpenFiles(new MemoryDisk(), 8);
 
     private List<PooledFile> open(int count, boolean isDirty) throws IOException {
         List<PooledFile> files = new ArrayList<>();
@@ -62,6 +62,23 @@ class OpenFilesTest {
         assertThat(files.get(0).isDirty()).isFalse();
         assertThat(files.get(99).isDirty()).isTrue();
         assertThat(pool.forcedCloses()).isGreaterThanOrEqualTo(92);
+    }
+
+    /** A search sorts all open files. With thousands of written partitions, it must not be repeated for each of them. */
+    @Test
+    void filesThatCannotBeClosedAreNotSearchedAgainForEachOpenedFile() throws IOException {
+        pool = new OpenFiles(new MemoryDisk(), 10_000);
+        List<PooledFile> files = open(2_000, true);
+        pool.trim();
+        for (PooledFile file : files) {
+            file.force();
+        }
+
+        open(250, true);
+        assertThat(pool.count()).isEqualTo(2_250);
+
+        open(1, true);
+        assertThat(pool.count()).isLessThanOrEqualTo(1_000);
     }
 
     @Test
