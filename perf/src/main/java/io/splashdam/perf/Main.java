@@ -38,6 +38,7 @@ public final class Main {
         root.addSubcommand(new NexmarkCommand(terminal));
         root.addSubcommand(new RestartCommand(terminal));
         root.addSubcommand(new CompactCommand(terminal));
+        root.addSubcommand(new ScaleCommand(terminal));
         root.addSubcommand(new SoakCommand(terminal));
         int exitCode = CommandShell.configure(root, terminal).execute(args);
         terminal.out().flush();

@@ -43,6 +43,7 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, List<
                 (index, left, middle, length) ->
                         canvas.curve(List.of(new Point(left, middle), new Point(left + length, middle)), index));
         top = canvas.paragraph(0, top + 2, width, TextStyle.SMALL, y.label()) + 10;
+        top += marks.stream().filter(mark -> !mark.text().isEmpty()).count() * TextStyle.SMALL.lineHeight();
         Area area =
                 new Area(horizontalTicks(), Ticks.enclosing(y, values(Point::y).summaryStatistics()), top, width);
         drawAxes(canvas, area);
@@ -105,10 +106,15 @@ public record LineChart(String title, Axis x, Axis y, List<Series> series, List<
         if (hasColumn(mark.x())) {
             double column = area.column(mark.x());
             boolean isLeft = area.columns().fraction(mark.x()) < 0.5;
-            canvas.line(column, area.top(), column, area.bottom(), Canvas.INK);
+            // Each text has its own line above the plot, where it cannot cover a series.
+            long lines = marks.subList(0, index + 1).stream()
+                    .filter(each -> !each.text().isEmpty())
+                    .count();
+            double top = area.top() - lines * TextStyle.SMALL.lineHeight();
+            canvas.line(column, top, column, area.bottom(), Canvas.INK);
             canvas.text(
                     column + (isLeft ? 4 : -4),
-                    area.top() + (index + 0.6) * TextStyle.SMALL.lineHeight(),
+                    top + TextStyle.SMALL.lineHeight() / 2,
                     TextStyle.SMALL,
                     isLeft ? Anchor.START : Anchor.END,
                     mark.text());
