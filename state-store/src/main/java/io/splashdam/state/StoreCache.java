@@ -51,6 +51,9 @@ final class StoreCache {
     /** So many entries are read ahead at a time. They fit into the first-level cache of a processor. */
     private static final int READ_AHEAD_ENTRIES = 128;
 
+    /** So many bytes of a value are read ahead: a timestamp and a number. */
+    private static final int READ_AHEAD_VALUE_BYTES = 16;
+
     private long[] table;
     private int[] fields;
     private int slots;
@@ -104,14 +107,34 @@ final class StoreCache {
             for (int i = from; i < end; i++) {
                 into[i] = KeyBytes.hash(bytes, at[i], lengths[i]);
             }
-            int mask = table.length - 1;
-            for (int i = from; i < end; i++) {
-                candidates[i - from] = Math.max(0, (int) table[into[i] & mask] - 1);
-            }
+            findCandidates(into, from, end, candidates);
             readAhead(candidates, 0, end - from);
             for (int i = from; i < end; i++) {
-                into[i] = slot(into[i], bytes, at[i], lengths[i]);
+                int candidate = candidates[i - from];
+                if (candidate < slots && isKey(candidate, bytes, at[i], lengths[i])) {
+                    fields[(candidate << SLOT_SHIFT) + MARKS] |= RECENTLY_USED;
+                    into[i] = candidate;
+                } else {
+                    into[i] = slot(into[i], bytes, at[i], lengths[i]);
+                }
             }
+        }
+    }
+
+    /** Finds the first slot that has the same hash for some hashes. The result is slot 0 if there is none. */
+    private void findCandidates(int[] hashes, int from, int end, int[] into) {
+        int mask = table.length - 1;
+        long sum = 0;
+        for (int i = from; i < end; i++) {
+            sum += table[hashes[i] & mask];
+        }
+        readAheadSum = (int) sum;
+        for (int i = from; i < end; i++) {
+            int probe = hashes[i] & mask;
+            while ((int) (table[probe] >>> 32) != hashes[i] && table[probe] != 0) {
+                probe = (probe + 1) & mask;
+            }
+            into[i - from] = Math.max(0, (int) table[probe] - 1);
         }
     }
 
@@ -132,7 +155,7 @@ final class StoreCache {
         for (int i = from; i < end; i++) {
             int fieldsAt = of[i] << SLOT_SHIFT;
             sum += arena[Math.min(last, fields[fieldsAt + KEY_AT])]
-                    + arena[Math.min(last, fields[fieldsAt + VALUE_AT] + Long.BYTES)];
+                    + arena[(int) Math.min(last, fields[fieldsAt + VALUE_AT] + READ_AHEAD_VALUE_BYTES - 1L)];
         }
         readAheadSum = sum;
     }

@@ -59,13 +59,24 @@ public final class Column {
     }
 
     private int newRow() {
-        if (count == length.length) {
-            int rows = count * 2;
-            objects = Arrays.copyOf(objects, rows);
-            at = Arrays.copyOf(at, rows);
-            length = Arrays.copyOf(length, rows);
+        return newRows(1);
+    }
+
+    /** Returns the first of the new rows. */
+    private int newRows(int added) {
+        int first = count;
+        count = first + added;
+        if (count > length.length) {
+            grow();
         }
-        return count++;
+        return first;
+    }
+
+    private void grow() {
+        int rows = Math.max(count, 2 * length.length);
+        objects = Arrays.copyOf(objects, rows);
+        at = Arrays.copyOf(at, rows);
+        length = Arrays.copyOf(length, rows);
     }
 
     /**
@@ -136,6 +147,53 @@ public final class Column {
         }
     }
 
+    /** Adds copies of some rows of another column, from {@code rows[first]} to {@code rows[end - 1]}. None may be an object. */
+    public void addCopies(Column from, int[] rows, int first, int end) {
+        int to = newRows(end - first);
+        byte[] source = from.bytes();
+        for (int i = first; i < end; i++, to++) {
+            int rowBytes = from.length[rows[i]];
+            at[to] = own.size();
+            length[to] = rowBytes;
+            if (rowBytes > 0) {
+                own.write(source, from.at[rows[i]], rowBytes);
+            }
+        }
+        bytes = own.array();
+    }
+
+    /** Adds rows like {@link #addCopies}, but those that are not null become empty slices. They may be objects. */
+    public void addEmptyOrNull(Column from, int[] rows, int first, int end) {
+        int to = newRows(end - first);
+        for (int i = first; i < end; i++, to++) {
+            at[to] = 0;
+            length[to] = from.length[rows[i]] == NULL ? NULL : 0;
+        }
+    }
+
+    /**
+     * Adds all rows of another column as bytes of {@code wanted}.
+     *
+     * @return false if the column's own bytes exceed {@code maxBytes}; it must then be cleared, as after an exception
+     * @throws SerdeMismatch if an object has a type that {@code wanted} cannot write
+     */
+    public boolean addSerialized(Column from, Codec<?> wanted, int maxBytes) {
+        int rows = from.count;
+        int to = newRows(rows);
+        for (int row = 0; row < rows && own.size() <= maxBytes; row++, to++) {
+            int start = own.size();
+            at[to] = start;
+            if (from.isNull(row)) {
+                length[to] = NULL;
+            } else {
+                from.serialize(row, wanted, own);
+                length[to] = own.size() - start;
+            }
+        }
+        bytes = own.array();
+        return own.size() <= maxBytes;
+    }
+
     /** Adds a row with a copy of the whole array, or a null row if the array is null. */
     public void addBytesOrNull(byte @Nullable [] from) {
         if (from == null) {
@@ -176,19 +234,19 @@ public final class Column {
     }
 
     /**
-     * Finds the slots of all rows in a store, if all of them {@linkplain #hasBytes have bytes} of {@code wanted}.
-     * Otherwise does nothing and returns false.
+     * Finds the slots of the first rows in a store, if there are several and all of them {@linkplain #hasBytes have
+     * bytes} of {@code wanted}. Otherwise does nothing and returns false.
      */
-    public boolean findSlots(KeyValueStore store, Codec<?> wanted, int[] into) {
-        if (count == 0 || !hasBytes(0, wanted)) {
+    public boolean findSlots(KeyValueStore store, Codec<?> wanted, int rows, int[] into) {
+        if (rows < 2 || !hasBytes(0, wanted)) {
             return false;
         }
-        for (int row = 1; row < count; row++) {
+        for (int row = 1; row < rows; row++) {
             if (length[row] < 0) {
                 return false;
             }
         }
-        store.slots(bytes(), at, length, count, into);
+        store.slots(bytes(), at, length, rows, into);
         return true;
     }
 

@@ -156,14 +156,41 @@ public final class RecordBatch {
     /** Completes a row after its key and value have been added to the columns. */
     public void endRow(long timestampMs, int origin) {
         if (count == ownTimestampsMs.length) {
-            ownTimestampsMs = Arrays.copyOf(ownTimestampsMs, 2 * count);
-            ownOrigins = Arrays.copyOf(ownOrigins, 2 * count);
-            timestampsMs = ownTimestampsMs;
-            origins = ownOrigins;
+            grow(2 * count);
         }
         timestampsMs[count] = timestampMs;
         origins[count] = origin;
         count++;
+    }
+
+    private void grow(int rows) {
+        ownTimestampsMs = Arrays.copyOf(ownTimestampsMs, rows);
+        ownOrigins = Arrays.copyOf(ownOrigins, rows);
+        timestampsMs = ownTimestampsMs;
+        origins = ownOrigins;
+    }
+
+    /**
+     * Completes rows with the timestamps, origins and headers of some rows of another batch, from {@code rows[first]} to
+     * {@code rows[end - 1]}.
+     */
+    public void endRows(RecordBatch from, int[] rows, int first, int end) {
+        if (from.headers.length > 0) {
+            for (int i = first; i < end; i++) {
+                endRow(from.timestampsMs[rows[i]], from.origins[rows[i]]);
+                setLastHeaders(from.headers(rows[i]));
+            }
+            return;
+        }
+        int to = count;
+        count += end - first;
+        if (count > ownTimestampsMs.length) {
+            grow(Math.max(count, 2 * to));
+        }
+        for (int i = first; i < end; i++, to++) {
+            timestampsMs[to] = from.timestampsMs[rows[i]];
+            origins[to] = from.origins[rows[i]];
+        }
     }
 
     /** Sets the headers of the last completed row. */

@@ -24,8 +24,9 @@ final class LocalExchange implements StatelessOperator {
     private final ReadingCodecs readingCodecs;
     private final String topic;
     private final @Nullable RowPartitioner partitioner;
-    private final boolean isPartitionedByColumn;
-    private final PartitionedKeys keyColumn;
+    /** Null if the application's code chooses partitions or serializes. */
+    private final @Nullable ColumnExchange byColumn;
+
     private int partitionWithoutKey;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
@@ -56,11 +57,11 @@ final class LocalExchange implements StatelessOperator {
         this.keySerde = serializer.keyCodec();
         this.valueSerde = serializer.valueCodec();
         this.isValueCopied = isValueCopied;
-        this.keyColumn = new PartitionedKeys(keySerde, this.partitions.length);
-        this.isPartitionedByColumn = partitioner == null
+        boolean isStandard = partitioner == null
                 && StandardCodecs.isStandard(keySerde)
-                && !valueSerde.usesHeaders()
-                && !valueSerde.convertsNull();
+                && (!isValueCopied || StandardCodecs.isStandard(valueSerde));
+        this.byColumn =
+                isStandard ? new ColumnExchange(keySerde, isValueCopied ? valueSerde : null, partitions.size()) : null;
     }
 
     /** Replaces the partitions to which records are written. Must be called before the first record. */
@@ -70,29 +71,12 @@ final class LocalExchange implements StatelessOperator {
 
     @Override
     public void process(RecordBatch in) {
-        if (isPartitionedByColumn
-                && in.count() > 1
-                && in.oldValues() == null
-                && keyColumn.read(in.keys(), in.count())) {
-            routeByColumn(in);
+        if (byColumn != null && byColumn.route(in, partitions)) {
             return;
         }
         for (int row = 0; row < in.count(); row++) {
             in.currentRow(row);
             route(in, row);
-        }
-    }
-
-    private void routeByColumn(RecordBatch in) {
-        byte[] bytes = keyColumn.bytes();
-        Column values = in.values();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            boolean isSerialized = isValueCopied && !values.isNull(row) && !values.hasBytes(row, valueSerde);
-            if (!isSerialized || serializer.writeValue(in, row, valueSerde, value)) {
-                LocalPartition partition = partitions[keyColumn.partition(row)];
-                add(partition, in, row, bytes, keyColumn.at(row), keyColumn.length(row), isSerialized);
-            }
         }
     }
 
@@ -184,8 +168,6 @@ final class LocalExchange implements StatelessOperator {
     private void addValue(Column values, int row, Column into) {
         if (values.isNull(row)) {
             into.addNull();
-        } else if (isValueCopied && values.hasBytes(row, valueSerde)) {
-            into.addBytes(values.bytes(), values.at(row), values.length(row));
         } else if (isValueCopied) {
             value.clear();
             values.serialize(row, valueSerde, value);

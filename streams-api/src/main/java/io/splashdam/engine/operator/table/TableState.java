@@ -118,9 +118,8 @@ public final class TableState {
         Column keys = in.keys();
         Column values = in.values();
         boolean areFound = versions == null
-                && count > 1
                 && !(isValueNeeded && values.hasNull())
-                && keys.findSlots(store, keySerde, slots);
+                && keys.findSlots(store, keySerde, count, slots);
         for (int row = 0; row < count; row++) {
             streamTimeMs = Math.max(streamTimeMs, in.timestampMs(row));
             if (keys.isNull(row) || (isValueNeeded && values.isNull(row))) {

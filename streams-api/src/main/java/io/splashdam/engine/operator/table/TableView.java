@@ -177,8 +177,10 @@ public interface TableView {
             if (slots.length < count) {
                 slots = new int[Math.max(count, 2 * slots.length)];
             }
-            for (int row = 0; row < count; row++) {
-                slots[row] = slot(keys, row);
+            if (!keys.findSlots(store, keySerde, count, slots)) {
+                for (int row = 0; row < count; row++) {
+                    slots[row] = slot(keys, row);
+                }
             }
             store.load();
             values.clear();
