@@ -17,6 +17,16 @@ public final class RocksMemory {
     /** The default of {@code state.memory}. */
     public static final long DEFAULT_BYTES = 64L << 20;
 
+    /**
+     * The cache does not keep a block that is larger than its shard. The Bloom filter of a file is one block, with 1.25
+     * bytes per key. RocksDB's default shards have 1 MiB in a cache of 64 MiB, so that each lookup in a file with a
+     * million keys would read the whole filter again. The curve {@code state} of {@code perf scale} measures this.
+     */
+    private static final long MIN_SHARD_BYTES = 16L << 20;
+
+    /** RocksDB's own maximum. */
+    private static final int MAX_SHARD_BITS = 6;
+
     private static final AtomicReference<@Nullable RocksMemory> SHARED = new AtomicReference<>();
 
     private final long sizeBytes;
@@ -26,8 +36,14 @@ public final class RocksMemory {
     private RocksMemory(long sizeBytes) {
         NativeLibrary.load();
         this.sizeBytes = sizeBytes;
-        this.blockCache = new LRUCache(sizeBytes);
+        this.blockCache = new LRUCache(sizeBytes, shardBits(sizeBytes));
         this.writeBuffers = new WriteBufferManager(sizeBytes / 2, blockCache);
+    }
+
+    /** Returns the binary logarithm of the number of shards for a cache of this size. */
+    static int shardBits(long sizeBytes) {
+        long shards = Math.max(1, sizeBytes / MIN_SHARD_BYTES);
+        return Math.min(MAX_SHARD_BITS, Long.numberOfTrailingZeros(Long.highestOneBit(shards)));
     }
 
     /** Returns the shared memory. Only the first call uses {@code sizeBytes}. */
