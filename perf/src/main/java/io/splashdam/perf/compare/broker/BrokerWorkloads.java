@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Defines the workloads that measure brokers. The amounts are for a quick and a full comparison. On two cores, a turn
- * then takes about 1.5 s and 3 s.
+ * then takes about 1.5 s and 2.5 s.
  */
 public final class BrokerWorkloads {
     private static final int KB = 1_024;
@@ -47,38 +47,37 @@ public final class BrokerWorkloads {
         return List.of(
                 new Write("produce-100b", "Produce 100 B", small, Shape.SIX)
                         .cold(true)
-                        .of(amount(2_000_000, 4_000_000), amount(2_000_000, 4_000_000)),
+                        .of(amount(1_500_000, 3_000_000), amount(500_000, 3_000_000)),
                 new Write("produce-1kb", "Produce 1 KB", large, Shape.SIX)
                         .cold(isFull)
-                        .of(amount(250_000, 600_000), amount(250_000, 1_200_000)),
+                        .of(amount(200_000, 400_000), amount(200_000, 800_000)),
                 new Write("produce-durable", "Produce 1 KB, both durable", large, Shape.SIX.flushed())
-                        .of(amount(100_000, 250_000), amount(100_000, 500_000)),
+                        .of(amount(80_000, 150_000), amount(80_000, 300_000)),
                 new ReadWorkload(
                         "consume-1kb",
                         "Consume 1 KB, catching up",
-                        new Input(large, Shape.SIX, bench.amount(250_000, 500_000), 4),
+                        new Input(large, Shape.SIX, bench.amount(200_000, 400_000), 3),
                         Prefetch.LARGE,
                         isFull),
                 new Write("batch-1", "Produce 200 B, 1 per request", single, Shape.ONE)
-                        .cold(isFull)
-                        .of(amount(20_000, 40_000), amount(60_000, 200_000)),
+                        .of(amount(15_000, 25_000), amount(45_000, 150_000)),
                 new Write("batch-50", "Produce 200 B, 50 per request", fifty, Shape.ONE)
                         .of(amount(500_000, 1_000_000), amount(500_000, 2_000_000)),
                 new ReadWorkload(
                         "consume-prefetch",
                         "Consume 200 B, prefetch of 200 KB",
-                        new Input(fifty, Shape.ONE, bench.amount(500_000, 1_000_000), 4),
+                        new Input(fifty, Shape.ONE, bench.amount(500_000, 1_000_000), 3),
                         new Prefetch(1_000, 200 * KB),
                         false),
                 new Write("latency-single", "Latency, one in flight", oneInFlight, Shape.ONE)
-                        .of(amount(4_000, 8_000), amount(12_000, 32_000)),
+                        .of(amount(3_000, 5_000), amount(6_000, 20_000)),
                 new Write("latency-durable", "Latency, one in flight, both durable", oneInFlight, Shape.ONE.flushed())
-                        .of(amount(3_000, 5_000), amount(3_000, 10_000)),
+                        .of(amount(2_000, 3_000), amount(2_000, 6_000)),
                 new Write("latency-rate", "Latency at 5,000 records/s", Writer.endToEnd(KB, false), Shape.SIX)
                         .atRate(FIXED_RATE)
-                        .of(bench.amount(7_500, 15_000), bench.amount(15_000, 45_000)),
+                        .of(bench.amount(5_000, 10_000), bench.amount(10_000, 30_000)),
                 new Write("transactions", "Transactions", Writer.transactions(100, 8), new Shape(3, false))
-                        .of(amount(600, 1_500), amount(1_200, 6_000)),
+                        .of(amount(600, 1_000), amount(1_200, 4_000)),
                 new MemoryWorkload());
     }
 
