@@ -130,7 +130,8 @@ final class CompareCommand implements Callable<Integer> {
 
     private Report measure() throws Exception {
         // The clients log each retry, which would hide the progress and slow down the side that causes it.
-        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache.kafka", "error");
+        // Their failures reach the report as exceptions.
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache.kafka", "off");
         try (Workspace workspace = openWorkspace()) {
             try {
                 return compare(new Bench(isQuick, scale, workspace, fetch.cache(terminal.err()), terminal.err()));
