@@ -16,6 +16,7 @@ import io.splashdam.perf.compare.broker.BrokerWorkloads;
 import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.jars.FetchOptions;
 import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.topology.ApplicationOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ import picocli.CommandLine.Spec;
             "",
             "Workloads: produce-100b, produce-1kb, produce-durable, consume-1kb, consume-prefetch, batch-1, batch-50,",
             "latency-single, latency-durable, latency-rate, transactions, memory, startup, failover-leader,",
-            "failover-controller. perf/README.md describes them, and the streams workloads.",
+            "failover-controller, wordcount, map, window, tablejoin, streamjoin, count-latency, and nexmark-q0 to",
+            "nexmark-q11. perf/README.md describes them. 'streams' does not include Nexmark.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {
@@ -93,6 +95,9 @@ final class CompareCommand implements Callable<Integer> {
 
     @Mixin
     private ReportFiles files = new ReportFiles();
+
+    @Mixin
+    private ApplicationOptions applications = new ApplicationOptions();
 
     @Mixin
     private FetchOptions fetch = new FetchOptions();
@@ -155,7 +160,7 @@ final class CompareCommand implements Callable<Integer> {
 
     private Report compare(Bench bench) throws Exception {
         int nodes = contenders.nodes();
-        var selection = WorkloadSelection.of(workloads, bench, nodes);
+        var selection = WorkloadSelection.of(workloads, bench, nodes, applications);
         long warmUpRecords = bench.amount(QUICK_WARM_UP_RECORDS, FULL_WARM_UP_RECORDS);
         ComparedWorkload warmUp = new BrokerWorkloads(bench, nodes).warmUp(warmUpRecords);
         Path data = bench.workspace().directory();

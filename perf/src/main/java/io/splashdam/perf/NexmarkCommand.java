@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +45,7 @@ import picocli.CommandLine.Option;
 final class NexmarkCommand implements Callable<Integer> {
     private static final String SPLASHDAM = "splashdam";
     private static final String KAFKA_STREAMS = "kafka-streams";
+    private static final int DEFAULT_REPLICAS = -1;
 
     private final Terminal terminal;
 
@@ -173,7 +173,7 @@ final class NexmarkCommand implements Callable<Integer> {
     }
 
     private void runInProcesses(NexmarkRuns runs, ConnectOptions connect) throws LoadFailure, IOException {
-        try (var topics = new KafkaTopicAccess(connect, Optional.empty());
+        try (var topics = new KafkaTopicAccess(connect, DEFAULT_REPLICAS);
                 var workspace = Workspace.in(Path.of(System.getProperty("java.io.tmpdir")))) {
             List<NexmarkRuns.Library> all = new ArrayList<>();
             for (String name : libraries) {

@@ -5,6 +5,8 @@ import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Comparison;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
+import io.splashdam.perf.compare.streams.StreamsWorkloads;
+import io.splashdam.perf.topology.ApplicationOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,14 +15,16 @@ import java.util.List;
  *
  * @param words names of workloads, or their parts before a hyphen
  */
-record WorkloadSelection(List<String> words, Bench bench, int nodes) {
+record WorkloadSelection(List<String> words, Bench bench, int nodes, ApplicationOptions applications) {
     private static final String ALL = "all";
+
+    /** Selects the streams workloads except the Nexmark queries, which take as long as all others together. */
     private static final String STREAMS = "streams";
 
     private static final List<String> QUICK = List.of(
-            "produce", "consume-1kb", "batch-1", "latency-single", "latency-rate", "memory", "startup");
+            "produce", "consume-1kb", "batch-1", "latency-single", "latency-rate", "memory", "wordcount", "map", "startup");
     private static final List<String> FULL =
-            List.of("produce", "consume", "batch", "latency", "transactions", "memory", "startup");
+            List.of("produce", "consume", "batch", "latency", "transactions", "memory", STREAMS, "startup");
     private static final List<String> QUICK_CLUSTER =
             List.of("produce-1kb", "produce-durable", "latency-rate", "memory", "failover-leader", "startup");
     private static final List<String> FULL_CLUSTER =
@@ -31,11 +35,11 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes) {
      *
      * @throws CommandFailure if a word selects nothing
      */
-    static WorkloadSelection of(List<String> words, Bench bench, int nodes) {
+    static WorkloadSelection of(List<String> words, Bench bench, int nodes, ApplicationOptions applications) {
         List<String> forOneNode = bench.isQuick() ? QUICK : FULL;
         List<String> forCluster = bench.isQuick() ? QUICK_CLUSTER : FULL_CLUSTER;
         var selection =
-                new WorkloadSelection(words.isEmpty() ? (nodes == 1 ? forOneNode : forCluster) : words, bench, nodes);
+                new WorkloadSelection(words.isEmpty() ? (nodes == 1 ? forOneNode : forCluster) : words, bench, nodes, applications);
         words.forEach(selection::requireKnown);
         return selection;
     }
@@ -44,6 +48,7 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes) {
     private List<ComparedWorkload> all() {
         var brokers = new BrokerWorkloads(bench, nodes);
         List<ComparedWorkload> all = new ArrayList<>(brokers.steady());
+        all.addAll(new StreamsWorkloads(bench, applications).all());
         all.addAll(brokers.failovers());
         return all;
     }
@@ -71,7 +76,7 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes) {
 
     private static boolean selects(String word, ComparedWorkload workload) {
         return word.equals(ALL)
-                || (word.equals(STREAMS) && workload.isStreams())
+                || (word.equals(STREAMS) && workload.isStreams() && !workload.name().startsWith("nexmark-"))
                 || workload.name().equals(word)
                 || workload.name().startsWith(word + "-");
     }

@@ -53,6 +53,16 @@ class CompareSoakTest {
     }
 
     @Test
+    void everyStreamsWorkloadRunsOnBothLibraries() throws Exception {
+        Report report = compare("--workloads", "streams,nexmark-q5");
+
+        assertThat(report.results()).hasSize(7).allSatisfy(result -> {
+            assertThat(result.splashdam().settings()).startsWith("Splashdam").contains("exactly_once_v2");
+            assertThat(result.other().settings()).startsWith("Kafka Streams").contains("exactly_once_v2");
+        });
+    }
+
+    @Test
     void clustersLoseNoAcknowledgedRecordWithTheirLeader() throws Exception {
         Report report = compare("--cluster", "3", "--workloads", "failover");
 

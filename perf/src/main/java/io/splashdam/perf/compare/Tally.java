@@ -35,9 +35,14 @@ final class Tally {
         final List<Map<Metric, Double>> figures = new ArrayList<>();
         Setup setup = Setup.UNKNOWN;
 
-        /** Returns an empty list unless each turn has a finite value, so that the pairs are not shifted. */
+        /**
+         * Returns an empty list unless each turn has a finite value, so that the pairs are not shifted. A metric that
+         * only the first turn reports has that one value.
+         */
         List<Double> values(Metric metric) {
+            boolean isRepeated = figures.stream().skip(1).anyMatch(turn -> turn.containsKey(metric));
             List<Double> values = figures.stream()
+                    .limit(isRepeated ? figures.size() : 1)
                     .map(turn -> turn.getOrDefault(metric, Double.NaN))
                     .toList();
             return values.stream().allMatch(Double::isFinite) ? values : List.of();

@@ -1,25 +1,20 @@
 package io.splashdam.perf.kafka;
 
-import io.splashdam.cli.shell.CommandFailure;
 import io.splashdam.cli.shell.ConnectOptions;
-import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.TopicAccess;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -27,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Provides topics through Kafka's clients. */
 public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
-    private static final int TIMEOUT_MS = 60_000;
     private static final int BATCH_BYTES = 64 << 10;
 
     /** Long enough to fill each batch, so that the inputs have the same batches on a slow and a fast broker. */
@@ -36,8 +30,9 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
     private static final byte[] NO_KEY = {};
 
     private final ConnectOptions connect;
-    private final Optional<Short> replicas;
-    private final Admin admin;
+    private final int replicas;
+    private final TopicAdmin admin;
+    private String durability = "";
 
     /** The offsets after the last records that the writers have appended. */
     private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
@@ -45,22 +40,27 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
     /**
      * Connects to a broker.
      *
-     * @param replicas the replication factor of new topics; empty for the broker's default
+     * @param replicas the replication factor of new topics; -1 for the broker's default
      */
-    public KafkaTopicAccess(ConnectOptions connect, Optional<Short> replicas) {
+    public KafkaTopicAccess(ConnectOptions connect, int replicas) {
         this.connect = connect;
         this.replicas = replicas;
-        this.admin = connect.admin(TIMEOUT_MS);
+        this.admin = new TopicAdmin(connect);
     }
 
     @Override
-    public void create(String topic) {
-        var created = new NewTopic(topic, Optional.of(PARTITIONS), replicas).configs(Map.of("retention.ms", "-1"));
-        await(admin.createTopics(List.of(created)).all(), "creating topic '" + topic + "'");
-        // The consumer retries until each partition has a leader.
-        try (var consumer = consumer()) {
-            consumer.endOffsets(partitions(topic));
+    public void create(String topic) throws LoadFailure {
+        try {
+            durability = admin.create(topic, PARTITIONS, replicas, Map.of("retention.ms", "-1")).durability();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LoadFailure("the run was interrupted", e);
         }
+    }
+
+    /** Returns the durability of the topic that was created last, or an empty string if there is none. */
+    public String durability() {
+        return durability;
     }
 
     @Override
@@ -90,9 +90,7 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
 
     @Override
     public boolean hasCommittedAll(String group, List<String> topics) {
-        Map<TopicPartition, OffsetAndMetadata> committed = await(
-                admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
-                "reading the offsets of '" + group + "'");
+        Map<TopicPartition, OffsetAndMetadata> committed = admin.committedOffsets(group);
         return topics.stream().flatMap(topic -> partitions(topic).stream()).allMatch(partition -> {
             OffsetAndMetadata offset = committed.get(partition);
             return (offset == null ? 0 : offset.offset()) >= endOffsets.getOrDefault(partition, 0L);
@@ -101,30 +99,13 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
 
     @Override
     public void deleteAll(String prefix) {
-        List<String> topics = await(admin.listTopics().names(), "listing topics").stream()
-                .filter(topic -> topic.startsWith(prefix))
-                .toList();
-        for (KafkaFuture<Void> deletion :
-                admin.deleteTopics(topics).topicNameValues().values()) {
-            try {
-                await(deletion, "deleting the topics '" + prefix + "*'");
-            } catch (CommandFailure failure) {
-                // A broker may still list a topic that was deleted a moment ago.
-                if (failure.exitCode() != ExitCode.NOT_FOUND) {
-                    throw failure;
-                }
-            }
-        }
+        admin.deleteAll(prefix);
     }
 
     private static List<TopicPartition> partitions(String topic) {
         return IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
-    }
-
-    private <T> T await(KafkaFuture<T> future, String operation) {
-        return KafkaFailures.await(future, operation, connect.bootstrap());
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -89,6 +90,13 @@ public final class TopicAdmin implements AutoCloseable {
     public void awaitInSync() throws LoadFailure, InterruptedException {
         awaitTrue("some replicas did not get in sync", () -> partitions(names()).stream()
                 .allMatch(partition -> partition.isr().size() == partition.replicas().size()));
+    }
+
+    /** Returns the committed offsets of a group. */
+    Map<TopicPartition, OffsetAndMetadata> committedOffsets(String group) {
+        return await(
+                admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
+                "reading the offsets of '" + group + "'");
     }
 
     /** Deletes all topics whose names begin with a prefix. */

@@ -1,16 +1,17 @@
 package io.splashdam.perf.topology;
 
+import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.workload.Inputs.InputReceiver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Provides the topics of a broker to the driver. Failures of the broker are unchecked exceptions. */
+/** Provides the topics of a broker to the driver. Requests that fail throw unchecked exceptions. */
 public interface TopicAccess {
     /** The number of partitions of every topic. */
     int PARTITIONS = 6;
 
     /** Creates a topic without a retention time, because the timestamps of the inputs are in the past. */
-    void create(String topic);
+    void create(String topic) throws LoadFailure;
 
     /**
      * Opens a writer. It partitions by key as Kafka's clients do.
@@ -25,7 +26,7 @@ public interface TopicAccess {
     /** Returns true if the offsets of a group are at the end of all partitions of the topics. */
     boolean hasCommittedAll(String group, List<String> topics);
 
-    /** Deletes the topics whose names begin with a prefix. Thread-safe. */
+    /** Deletes the topics whose names begin with a prefix. */
     void deleteAll(String prefix);
 
     /** Appends records. Used by one thread at a time. */

@@ -86,7 +86,9 @@ public final class TopologyDriver implements AutoCloseable {
         if (missing.isEmpty()) {
             return inputs;
         }
-        missing.forEach(topics::create);
+        for (String topic : missing) {
+            topics.create(topic);
+        }
         try (TopicAccess.Writer writer = topics.writer(inputs, true)) {
             job.generate((topic, timestampMs, key, value) -> {
                 if (isCancelled) {
@@ -125,7 +127,7 @@ public final class TopologyDriver implements AutoCloseable {
         return prefix + job.name() + "-" + ++runs;
     }
 
-    private TopicAccess.Reader createOutput(String id) {
+    private TopicAccess.Reader createOutput(String id) throws LoadFailure {
         topics.create(output(id));
         return topics.reader(output(id));
     }

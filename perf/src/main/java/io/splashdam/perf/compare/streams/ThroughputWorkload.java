@@ -1,0 +1,104 @@
+package io.splashdam.perf.compare.streams;
+
+import io.splashdam.perf.compare.ComparedWorkload;
+import io.splashdam.perf.compare.Metric;
+import io.splashdam.perf.compare.Side;
+import io.splashdam.perf.compare.Turn;
+import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.topology.RunFigures;
+import io.splashdam.perf.workload.Job;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how fast a topology processes a backlog. The warm-up is the first run in a new JVM, and gives the cold
+ * figures. Each turn is a new application in the same JVM.
+ */
+final class ThroughputWorkload implements ComparedWorkload {
+    private static final Metric COLD_RATE = new Metric("cold_rate", "throughput, new JVM", "1/s", true);
+    private static final Metric COLD_CPU =
+            new Metric("cold_application_cpu", "application CPU, new JVM", "s per million", false);
+    private static final Metric FIRST_RESULT = new Metric("first_result", "first result, new JVM", "ms", false);
+
+    /** Covers input, internal topics, stores and output. The word count needs most, with ten words in each line. */
+    private static final long DISK_BYTES_PER_RECORD = 600;
+
+    private final String title;
+    private final String unit;
+    private final Job job;
+    private final Applications applications;
+    private final Map<Side, RunFigures> unreportedColdRuns = new HashMap<>();
+
+    ThroughputWorkload(String title, String unit, Job job, Applications applications) {
+        this.title = title;
+        this.unit = unit;
+        this.job = job;
+        this.applications = applications;
+    }
+
+    @Override
+    public String name() {
+        return job.name();
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    @Override
+    public String unit() {
+        return unit;
+    }
+
+    @Override
+    public boolean isStreams() {
+        return true;
+    }
+
+    @Override
+    public long diskBytes() {
+        return job.records() * DISK_BYTES_PER_RECORD;
+    }
+
+    @Override
+    public long warmUp(Side side) throws IOException, LoadFailure {
+        Applications.Application application = applications.on(side);
+        unreportedColdRuns.put(side, application.driver().throughput(job, application.host()));
+        return job.records();
+    }
+
+    @Override
+    public Turn prepare(Side side) throws IOException {
+        return applications.turn(
+                side,
+                String.format(Locale.ROOT, "%,d %s", job.records(), unit),
+                (driver, host) -> figures(driver.throughput(job, host), unreportedColdRuns.remove(side)));
+    }
+
+    /** There is only one cold run on each side, so only the first turn has its figures. */
+    private static Map<Metric, Double> figures(RunFigures warm, @Nullable RunFigures cold) {
+        Map<Metric, Double> figures = new LinkedHashMap<>();
+        figures.put(Metric.RATE, warm.inputsPerS());
+        figures.put(Metric.APPLICATION_CPU, warm.applicationCpuSPerMillion());
+        figures.put(Metric.BROKER_CPU, warm.brokerCpuSPerMillion());
+        figures.put(Metric.APPLICATION_MEMORY, warm.residentBytes() / 1e6);
+        if (cold != null) {
+            figures.put(COLD_RATE, cold.inputsPerS());
+            figures.put(COLD_CPU, cold.applicationCpuSPerMillion());
+            figures.put(FIRST_RESULT, cold.firstResultMs());
+        }
+        // The usage of a process is zero if it is unknown.
+        figures.values().removeIf(value -> value == 0);
+        return figures;
+    }
+
+    @Override
+    public void close() {
+        applications.close();
+    }
+}
