@@ -185,14 +185,16 @@ final class CompareCommand implements Callable<Integer> {
         if (free < needed) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    data.getParent() + " has " + Words.bytes(free) + " free, but " + Words.bytes(needed) + " are needed",
+                    data.getParent() + " has " + Words.bytes(free) + " free, but " + Words.bytes(needed)
+                            + " are needed",
                     "choose another directory with --dir, or a smaller --scale");
         }
     }
 
     /** Returns the command line without the credentials of a repository. */
     private String commandLine() {
-        String arguments = String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
+        String arguments =
+                String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
         return "bin/splashdam perf " + arguments.replaceAll("//[^/ ]*@", "//");
     }
 }

@@ -22,7 +22,15 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
     private static final String STREAMS = "streams";
 
     private static final List<String> QUICK = List.of(
-            "produce", "consume-1kb", "batch-1", "latency-single", "latency-rate", "memory", "wordcount", "map", "startup");
+            "produce",
+            "consume-1kb",
+            "batch-1",
+            "latency-single",
+            "latency-rate",
+            "memory",
+            "wordcount",
+            "map",
+            "startup");
     private static final List<String> FULL =
             List.of("produce", "consume", "batch", "latency", "transactions", "memory", STREAMS, "startup");
     private static final List<String> QUICK_CLUSTER =
@@ -38,8 +46,8 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
     static WorkloadSelection of(List<String> words, Bench bench, int nodes, ApplicationOptions applications) {
         List<String> forOneNode = bench.isQuick() ? QUICK : FULL;
         List<String> forCluster = bench.isQuick() ? QUICK_CLUSTER : FULL_CLUSTER;
-        var selection =
-                new WorkloadSelection(words.isEmpty() ? (nodes == 1 ? forOneNode : forCluster) : words, bench, nodes, applications);
+        var selection = new WorkloadSelection(
+                words.isEmpty() ? (nodes == 1 ? forOneNode : forCluster) : words, bench, nodes, applications);
         words.forEach(selection::requireKnown);
         return selection;
     }
@@ -76,7 +84,9 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
 
     private static boolean selects(String word, ComparedWorkload workload) {
         return word.equals(ALL)
-                || (word.equals(STREAMS) && workload.isStreams() && !workload.name().startsWith("nexmark-"))
+                || (word.equals(STREAMS)
+                        && workload.isStreams()
+                        && !workload.name().startsWith("nexmark-"))
                 || workload.name().equals(word)
                 || workload.name().startsWith(word + "-");
     }

@@ -66,7 +66,9 @@ class CompareSoakTest {
     void clustersLoseNoAcknowledgedRecordWithTheirLeader() throws Exception {
         Report report = compare("--cluster", "3", "--workloads", "failover");
 
-        assertThat(report.results()).hasSize(2).allMatch(result -> result.figure(Metric.GAP).isPresent());
+        assertThat(report.results())
+                .hasSize(2)
+                .allMatch(result -> result.figure(Metric.GAP).isPresent());
     }
 
     private Report compare(String... options) throws Exception {

@@ -51,7 +51,8 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
     @Override
     public void create(String topic) throws LoadFailure {
         try {
-            durability = admin.create(topic, PARTITIONS, replicas, Map.of("retention.ms", "-1")).durability();
+            durability = admin.create(topic, PARTITIONS, replicas, Map.of("retention.ms", "-1"))
+                    .durability();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LoadFailure("the run was interrupted", e);

@@ -76,7 +76,8 @@ public final class TopicAdmin implements AutoCloseable {
     /** Returns the node id of the leader of each partition of a topic, in the order of the partitions. */
     public List<Integer> leaders(String topic) {
         return partitions(List.of(topic)).stream()
-                .map(partition -> partition.leader() == null ? -1 : partition.leader().id())
+                .map(partition ->
+                        partition.leader() == null ? -1 : partition.leader().id())
                 .toList();
     }
 
@@ -88,8 +89,11 @@ public final class TopicAdmin implements AutoCloseable {
 
     /** Blocks until all replicas of all topics are in sync. */
     public void awaitInSync() throws LoadFailure, InterruptedException {
-        awaitTrue("some replicas did not get in sync", () -> partitions(names()).stream()
-                .allMatch(partition -> partition.isr().size() == partition.replicas().size()));
+        awaitTrue(
+                "some replicas did not get in sync",
+                () -> partitions(names()).stream()
+                        .allMatch(partition ->
+                                partition.isr().size() == partition.replicas().size()));
     }
 
     /** Returns the committed offsets of a group. */
@@ -101,7 +105,8 @@ public final class TopicAdmin implements AutoCloseable {
 
     /** Deletes all topics whose names begin with a prefix. */
     public void deleteAll(String prefix) {
-        List<String> found = names().stream().filter(name -> name.startsWith(prefix)).toList();
+        List<String> found =
+                names().stream().filter(name -> name.startsWith(prefix)).toList();
         try {
             await(admin.deleteTopics(found).all(), "deleting " + found);
         } catch (CommandFailure failure) {
@@ -113,7 +118,8 @@ public final class TopicAdmin implements AutoCloseable {
     }
 
     private Collection<String> names() {
-        return await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics");
+        return await(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), "listing topics");
     }
 
     private List<TopicPartitionInfo> partitions(Collection<String> topics) {

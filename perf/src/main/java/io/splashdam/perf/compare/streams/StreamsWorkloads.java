@@ -40,7 +40,8 @@ public final class StreamsWorkloads {
                 new CountLatencyWorkload(paced, job(Workload.COUNT, 200_000, 500_000), applications())));
         for (Query query : Query.values()) {
             long events = bench.amount(query.defaultEvents() / 2, query.defaultEvents());
-            all.add(throughput("Nexmark " + query + ": " + query.title(), "events", new NexmarkJob(query, events, SEED)));
+            all.add(throughput(
+                    "Nexmark " + query + ": " + query.title(), "events", new NexmarkJob(query, events, SEED)));
         }
         return all;
     }
