@@ -39,6 +39,7 @@
     <module>samples</module>
     <module>samples/spring-boot</module>
     <module>perf</module>
+    <module>perf/jmh</module>
     <module>distribution</module>
   </modules>
 
@@ -383,6 +384,7 @@
                 <excludeArtifact>splashdam-samples</excludeArtifact>
                 <excludeArtifact>splashdam-spring-boot-sample</excludeArtifact>
                 <excludeArtifact>splashdam-perf</excludeArtifact>
+                <excludeArtifact>splashdam-jmh</excludeArtifact>
                 <excludeArtifact>splashdam-distribution</excludeArtifact>
               </excludeArtifacts>
             </configuration>

@@ -10,7 +10,7 @@ public final class ByteSink {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    /** Longer text is cheaper to copy twice than to look at character by character. */
+    /** Longer text is cheaper to copy twice than to look at character by character (ByteSinkBenchmark). */
     private static final int MAX_STEPPED_CHARACTERS = 24;
 
     private byte[] bytes;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An index on the heap of the times at which each key has entries in a window or session store. It avoids a cursor for
- * keys without entries. An indexed entry may have been deleted from the store in the meantime.
+ * keys without entries (WindowStoreBenchmark). An indexed entry may have been deleted from the store in the meantime.
  *
  * <pre>
  *   time ─►  … | bucket | bucket | bucket | bucket           each bucket contains keys and their times, by hash

@@ -353,7 +353,7 @@ public final class KeyValueStore {
 
     /**
      * Finds the slots of many keys like {@link #slot}. This is faster if the entries do not fit into the processor's
-     * cache; see "Embedded topologies" in docs/performance-notes.md.
+     * cache (StoreCountBenchmark).
      *
      * @param bytes the array in which all keys lie
      * @param into receives the slot of each key
@@ -364,7 +364,7 @@ public final class KeyValueStore {
 
     /**
      * Loads the values of all slots that are not on the heap yet. There is one lookup for every {@value
-     * #MULTI_GET_KEYS} keys.
+     * #MULTI_GET_KEYS} keys (RocksCallsBenchmark).
      */
     public void load() {
         int count = cache.stillUnknown();

@@ -28,7 +28,9 @@ final class StoreCache {
     // The higher bits of the marks contain the capacity that is reserved for the committed value.
     private static final int BEFORE_CAPACITY_SHIFT = 4;
 
-    /** Each slot has eight adjacent fields, so that an access usually touches only one cache line. */
+    /**
+     * Each slot has eight adjacent fields, so that an access usually touches only one cache line (StoreCountBenchmark).
+     */
     private static final int SLOT_SHIFT = 3;
 
     private static final int KEY_AT = 0;

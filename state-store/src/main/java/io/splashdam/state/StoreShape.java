@@ -95,7 +95,7 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
 
     /**
      * Returns a window store with one segment for each window start. Its entries are sorted by start and key, which is
-     * efficient for operators that read all closed windows.
+     * efficient for operators that read all closed windows (WindowStoreBenchmark).
      */
     public static StoreShape windowByStart(long retentionMs, long advanceMs) {
         return new StoreShape(Kind.WINDOW, retentionMs, advanceMs, false);

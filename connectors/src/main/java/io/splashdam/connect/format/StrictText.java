@@ -21,7 +21,7 @@ final class StrictText {
     }
 
     static String decode(byte[] bytes, Charset charset) throws BadFormat {
-        // The String constructor is several times faster than a decoder.
+        // The String constructor is faster than a decoder (StrictTextBenchmark).
         String text = new String(bytes, charset);
         return text.indexOf(REPLACEMENT) < 0 ? text : decodeStrictly(bytes, charset);
     }

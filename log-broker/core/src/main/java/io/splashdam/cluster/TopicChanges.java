@@ -35,7 +35,8 @@ public record TopicChanges(List<TopicImage> changed, List<TopicImage> deleted) {
     }
 
     private static boolean isSame(@Nullable TopicImage old, TopicImage topic) {
-        // A single node avoids the method equals of the record, whose first call takes tens of milliseconds.
+        // A single node avoids the method equals of the record, whose first call takes tens of milliseconds
+        // (TopicChangesBenchmark).
         return old != null
                 && old.partitions() == topic.partitions()
                 && old.configs().equals(topic.configs())

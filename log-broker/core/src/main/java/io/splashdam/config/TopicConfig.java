@@ -72,7 +72,10 @@ public final class TopicConfig {
         return of(broker, overrides);
     }
 
-    /** Returns {@code min.insync.replicas} of a topic with valid settings. This is much faster than {@link #of}. */
+    /**
+     * Returns {@code min.insync.replicas} of a topic with valid settings. This is much faster than {@link #of}
+     * (TopicConfigBenchmark).
+     */
     public static int minInSyncReplicas(BrokerConfig broker, Map<String, String> overrides) {
         Setting setting = TopicSettings.MIN_INSYNC_REPLICAS;
         String own = overrides.get(setting.name());

@@ -192,8 +192,8 @@ public final class LocalClient {
     }
 
     /**
-     * Appends one or more batches and reports the result to {@code reply}, on a thread of the broker. This variant
-     * allocates no future per call. Blocks only while the ring is full.
+     * Appends one or more batches and reports the result to {@code reply}, on a thread of the broker. Blocks only while
+     * the ring is full.
      */
     public void append(String topic, int partition, ByteBuffer batches, AppendCallback reply) {
         if (cluster != null) {

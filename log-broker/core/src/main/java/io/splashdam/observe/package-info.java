@@ -1,5 +1,5 @@
 /**
- * Metrics and structured log lines. Counters and histograms are cheap enough for the hot path.
+ * Metrics and structured log lines.
  *
  * <pre>
  *   component ─listener─► …Metrics ─► Counter, Histogram      Metrics.page() calls each MetricSource ─► MetricPage ─► text

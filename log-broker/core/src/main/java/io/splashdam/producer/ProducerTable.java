@@ -6,9 +6,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash map of producer entries with primitive {@code long} keys, because each appended batch looks up its producer.
- * Uses open addressing and is at most half full. An empty table allocates nothing, since most partitions of an idle
- * broker have no producers.
+ * A hash map of producer entries with primitive {@code long} keys, because each appended batch looks up its producer
+ * (ProducerTableBenchmark). Uses open addressing and is at most half full. An empty table allocates nothing, since most
+ * partitions of an idle broker have no producers.
  *
  * <p>Owned by the append thread.
  */

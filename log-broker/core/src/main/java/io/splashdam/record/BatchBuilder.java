@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds record batches, one after another, in buffers that the caller provides. Without compression, it allocates no
- * memory per record.
+ * memory per record (RecordBatchBenchmark).
  *
  * <pre>{@code
  * builder.begin(buffer);

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the records of a batch, and can be reused for further batches. Uncompressed records are read in place.
- * Compressed batches are decompressed into an internal buffer of limited size. A reused cursor allocates no memory.
+ * Compressed batches are decompressed into an internal buffer of limited size. A reused cursor allocates no memory for
+ * uncompressed batches (RecordBatchBenchmark).
  *
  * <pre>{@code
  * cursor.open(batch);

@@ -11,7 +11,7 @@ import java.io.IOException;
 
 /**
  * Zstandard with Kafka's default level. Compression contexts are pooled, because creating one takes longer than
- * compressing a small batch.
+ * compressing a small batch (ZstdContextBenchmark).
  */
 final class ZstdCodec implements Codec {
     private static final int LEVEL = 3;

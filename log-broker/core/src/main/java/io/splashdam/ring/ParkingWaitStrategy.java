@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Disruptor wait strategy that parks the event handler when the ring is empty. A publisher unparks the thread only if
  * it is parked, so publishing to a busy ring costs one memory fence, and an idle ring uses no CPU. The Disruptor's own
- * {@code BlockingWaitStrategy} takes a lock at every publish.
+ * {@code BlockingWaitStrategy} takes a lock at every publish (WaitStrategyBenchmark).
  *
  * <p>The event handler's thread also offers the requests that wait for space: after each batch of events, and when it
  * is woken up for this. Supports only one event handler.

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Encodes Fetch responses by hand. All fields are written to one small buffer; records are sent from where they are,
- * without a copy. Numbers in parentheses are sizes in bytes, brackets are arrays.
+ * without a copy. See "Copying and sendfile" in docs/performance-notes.md. Numbers in parentheses are sizes in bytes,
+ * brackets are arrays.
  *
  * <pre>
  *  throttle time (4) · from 7: error (2) · session id (4) · [ topic · [ {@link FetchedPartition} ] ]

@@ -67,7 +67,7 @@ import org.jspecify.annotations.Nullable;
  * The supported APIs, with their key, their first and last supported version, and their first flexible version.
  *
  * <p>The codec's {@code ApiMessageType} contains the same data. But loading it builds the schemas of all 190 messages,
- * which would slow down the start considerably. A test compares the two tables.
+ * which would slow down the start (KafkaApiBenchmark). A test compares the two tables.
  */
 enum KafkaApi {
     PRODUCE(0, 3, 13, 9),

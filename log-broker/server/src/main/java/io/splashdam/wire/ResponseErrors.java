@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the error codes in a response. Generated messages have them at the top, for each topic or for each partition,
  * and have no common interface for them. The getters are therefore found by reflection, once for each class.
  *
- * <p>Not used for Produce and Fetch, because reflection would be too slow there.
+ * <p>Not used for Produce and Fetch, which report their errors themselves.
  */
 public final class ResponseErrors {
     private static final ClassValue<Getters> GETTERS = new ClassValue<>() {

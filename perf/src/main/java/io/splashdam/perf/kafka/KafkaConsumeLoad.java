@@ -42,6 +42,8 @@ public final class KafkaConsumeLoad implements Load {
         this.partitions = topic.topicPartitions();
         Map<String, Object> defaults = new HashMap<>(Map.of(
                 "enable.auto.commit", false, "enable.metrics.push", "false", "max.poll.records", maxPollRecords));
+        // The fetch that waits at the end of the topic would delay the next run by half a second.
+        defaults.put("fetch.max.wait.ms", 5);
         if (fetchBytes > 0) {
             defaults.put("fetch.max.bytes", fetchBytes);
             defaults.put("max.partition.fetch.bytes", fetchBytes);

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * Encodes a write batch on the heap in RocksDB's own format. A commit with many entries therefore needs only one native
- * call, instead of one for each entry.
+ * call, instead of one for each entry (RocksCallsBenchmark).
  *
  * <pre>
  *   sequence:8 count:4 (little endian)  then for each change

@@ -12,8 +12,8 @@ import org.apache.kafka.common.metrics.Sensor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the metrics of an application. The registry is created when it is first needed, because JMX takes longer to
- * start than an embedded application.
+ * Holds the metrics of an application. The registry is created when it is first needed, because JMX delays the start
+ * (AppMetricsBenchmark).
  *
  * <p>Thread-safe.
  */

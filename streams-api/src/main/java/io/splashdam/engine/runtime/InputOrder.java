@@ -228,7 +228,7 @@ final class InputOrder {
         }
     }
 
-    /** Removes a processed batch. Its memory is reused, because it is the main cost of ordering. */
+    /** Removes a processed batch, and keeps its memory for the next one. */
     private void remove(Input input, BufferedBatch head) {
         input.pieces.remove();
         waitingBytes -= head.bytes;

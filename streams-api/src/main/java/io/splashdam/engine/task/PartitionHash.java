@@ -40,8 +40,7 @@ public final class PartitionHash {
     private static int tail(int hash, byte[] bytes, int at, int length) {
         int last = 0;
         if (at <= bytes.length - Integer.BYTES) {
-            // The processor cannot predict the end of a loop here; see "Embedded topologies" in
-            // docs/performance-notes.md.
+            // The processor cannot predict the end of a loop here (PartitionHashBenchmark).
             last = (int) INT.get(bytes, at) & (1 << 8 * length) - 1;
         } else {
             for (int i = 0; i < length; i++) {

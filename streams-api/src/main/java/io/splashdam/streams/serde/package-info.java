@@ -1,4 +1,4 @@
-/** Serdes that Kafka does not have. The engine calls them without copying bytes to an array. Thread-safe. */
+/** Serdes that Kafka does not have. Thread-safe. */
 @NullMarked
 package io.splashdam.streams.serde;
 

@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the files of the journal. They are preallocated, so that a force does not have to write the file size. A file
- * is created when it is first needed; the next one is created in the background.
+ * Manages the files of the journal. They are preallocated, so that a force does not have to write the file size
+ * (JournalFilesBenchmark). A file is created when it is first needed; the next one is created in the background.
  *
  * <p>Methods are synchronized because the checkpointer may be preparing a file that the flush thread needs.
  */

@@ -8,7 +8,7 @@ import io.splashdam.state.KeyValueStore;
 
 /**
  * Counts the records of each key. The counters are incremented in the store's bytes, without creating an object for
- * each record.
+ * each record (StoreCountBenchmark).
  */
 public final class Count implements Operator {
     private static final int VALUE_BYTES = TableState.TIMESTAMP_BYTES + Long.BYTES;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the records of each key and window. The counters are incremented in the store's bytes, without creating an
- * object for each record.
+ * object for each record (StoreCountBenchmark).
  */
 public final class WindowCount implements Operator {
     private static final int VALUE_BYTES = TableState.TIMESTAMP_BYTES + Long.BYTES;

@@ -1,0 +1,18 @@
+package io.splashdam.wire;
+
+import io.splashdam.perf.jmh.FirstCall;
+import io.splashdam.shaded.kafka.common.message.ApiMessageType;
+import org.openjdk.jmh.annotations.Benchmark;
+
+/** Looks up the first API after a start. */
+public class KafkaApiBenchmark extends FirstCall {
+    @Benchmark
+    public Object ownTable() {
+        return KafkaApi.of((short) 18);
+    }
+
+    @Benchmark
+    public Object plainGeneratedTable() {
+        return ApiMessageType.fromApiKey((short) 18);
+    }
+}
