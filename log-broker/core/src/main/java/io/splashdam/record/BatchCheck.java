@@ -29,6 +29,7 @@ public final class BatchCheck {
 
     private final BatchView batch = new BatchView();
     private final VarintReader headerReader = new VarintReader();
+    private final RecordScan scan = new RecordScan();
     private @Nullable RecordCursor cursor;
     private int cursorLimitBytes;
 
@@ -180,7 +181,7 @@ public final class BatchCheck {
         }
         RecordCursor walker = cursor(rules.maxDecompressedBytes());
         try {
-            return walk(walker.open(batch), rules, nowMs);
+            return acceptOrdinary(walker.open(batch), rules, nowMs) ? null : walk(walker, rules, nowMs);
         } catch (DecompressedTooLargeException e) {
             // A Kafka producer reacts to this error by splitting the batch.
             return rejected(ErrorCode.MESSAGE_TOO_LARGE, String.valueOf(e.getMessage()));
@@ -189,6 +190,29 @@ public final class BatchCheck {
         } finally {
             walker.trim();
         }
+    }
+
+    /** Has the same effect as {@link #walk} if it returns true. Otherwise the records may be valid or not. */
+    private boolean acceptOrdinary(RecordCursor cursor, BatchRules rules, long nowMs) {
+        if (!cursor.isAcceptedBy(scan) || (rules.isCompacted() && scan.lacksKey())) {
+            return false;
+        }
+        if (rules.isLogAppendTime()) {
+            return true;
+        }
+        long minTimestamp = batch.baseTimestamp() + scan.minTimestampDelta();
+        long maxTimestamp = batch.baseTimestamp() + scan.maxTimestampDelta();
+        // The two limits stand for all timestamps only if none of them is missing or has overflowed.
+        if (minTimestamp < 0
+                || maxTimestamp < 0
+                || !isInRange(minTimestamp, rules, nowMs)
+                || !isInRange(maxTimestamp, rules, nowMs)) {
+            return false;
+        }
+        if (maxTimestamp != batch.maxTimestamp()) {
+            batch.correctMaxTimestamp(maxTimestamp);
+        }
+        return true;
     }
 
     private @Nullable Rejected walk(RecordCursor cursor, BatchRules rules, long nowMs) {

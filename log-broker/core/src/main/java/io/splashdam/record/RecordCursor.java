@@ -186,6 +186,11 @@ public final class RecordCursor {
         return record;
     }
 
+    /** Returns whether {@code scan} accepts all records of the current batch. The cursor does not move. */
+    boolean isAcceptedBy(RecordScan scan) {
+        return scan.accepts(reader.buffer(), start, end, count);
+    }
+
     /** Releases the memory of an unusually large batch. Used for cursors that live long. */
     void trim() {
         if (decompressed != null) {
