@@ -18,7 +18,7 @@ public record RingLimits(
         long inlineFlushMaxBytes,
         long checkpointIntervalMs) {
     /**
-     * Creates limits from the two that are configurable. The others have fixed values that worked well in benchmarks.
+     * Creates limits from the two that are configurable. The others have fixed values.
      */
     public static RingLimits of(int slots, long maxBytes) {
         return new RingLimits(slots, maxBytes, 8L << 20, 1L << 20, 16L << 10, 1000);

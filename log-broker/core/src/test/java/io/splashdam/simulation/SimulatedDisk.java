@@ -20,6 +20,7 @@ public final class SimulatedDisk implements Disk {
     private SimulatedDirectory root = new SimulatedDirectory();
     private long operationsToCrash = Long.MAX_VALUE;
     private boolean isDown;
+    private boolean allowsDirect;
     private int writeFailurePerMille;
     private int forceFailurePerMille;
     private int surprisePerMille;
@@ -29,6 +30,11 @@ public final class SimulatedDisk implements Disk {
 
     public SimulatedDisk(RandomGenerator random) {
         this.random = random;
+    }
+
+    /** Sets whether files can bypass the page cache. Their writes must be aligned, and are lost or torn like others until a force. */
+    public void allowDirect(boolean isAllowed) {
+        allowsDirect = isAllowed;
     }
 
     /** Schedules a crash after the given number of further operations. */
@@ -154,9 +160,14 @@ public final class SimulatedDisk implements Disk {
             directory.put(name(path), node);
         }
         if (node instanceof SimulatedFile file) {
-            return new OpenFile(path, file);
+            return new OpenFile(path, file, false);
         }
         throw new IOException("A directory: " + path);
+    }
+
+    @Override
+    public @Nullable DiskFile openDirect(String path) {
+        return allowsDirect && node(path) instanceof SimulatedFile file ? new OpenFile(path, file, true) : null;
     }
 
     @Override
@@ -248,10 +259,17 @@ public final class SimulatedDisk implements Disk {
     private final class OpenFile implements DiskFile {
         private final String path;
         private final SimulatedFile file;
+        private final boolean isDirect;
 
-        OpenFile(String path, SimulatedFile file) {
+        OpenFile(String path, SimulatedFile file, boolean isDirect) {
             this.path = path;
             this.file = file;
+            this.isDirect = isDirect;
+        }
+
+        @Override
+        public boolean isDirect() {
+            return isDirect;
         }
 
         @Override
@@ -261,6 +279,9 @@ public final class SimulatedDisk implements Disk {
             int at = (int) position;
             for (int i = 0; i < count; i++) {
                 ByteBuffer bytes = buffers[i];
+                if (isDirect && (at | bytes.remaining()) % BLOCK_BYTES != 0) {
+                    throw new AssertionError("Expected whole blocks, but got " + bytes.remaining() + " bytes at " + at);
+                }
                 int written = Math.min(bytes.remaining(), limit - (int) Math.min(limit, at - position));
                 ByteBuffer part = bytes.duplicate();
                 part.limit(part.position() + written);

@@ -63,6 +63,8 @@ final class Simulation {
     /** Large batches, all inline, and a checkpoint only when the journal is full. */
     private final boolean isHeavy;
 
+    private final boolean hasDirectWrites;
+
     /** With some seeds, the append and flush threads encounter unexpected errors. */
     private final int surprisePerMille;
 
@@ -87,6 +89,7 @@ final class Simulation {
         this.disk = new SimulatedDisk(new SplittableRandom(seed + 1));
         this.defect = defect;
         this.seenDisk = defect.between(disk);
+        this.hasDirectWrites = seed % 2 == 1;
         this.isHeavy = random.nextInt(3) == 0;
         this.surprisePerMille = seed % 4 == 0 ? 3 : 0;
         int referenceBytes = isHeavy ? 100_000 : 600 + random.nextInt(3000);
@@ -552,6 +555,9 @@ final class Simulation {
     }
 
     private void start() throws IOException {
+        // In half of the runs, a journal that was written directly is continued through the page cache, and the
+        // reverse.
+        disk.allowDirect(hasDirectWrites && crashes % 3 != 1);
         for (int attempt = 0; attempt < MAX_STARTS_IN_A_ROW; attempt++) {
             if (attempt < 5 && random.nextInt(3) == 0) {
                 disk.crashAfter(random.nextInt(150));

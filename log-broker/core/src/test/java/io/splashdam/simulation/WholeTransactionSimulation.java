@@ -68,6 +68,7 @@ final class WholeTransactionSimulation {
     private final TransactionDefect defect;
     private final LogDirectoryConfig config;
     private final boolean isHeavy;
+    private final boolean hasDirectWrites;
     private final Observations seen = new Observations();
     private final Map<TopicIdPartition, LogConfig> expected = new LinkedHashMap<>();
     private final List<TopicPartition> outputs = new ArrayList<>();
@@ -101,6 +102,7 @@ final class WholeTransactionSimulation {
         this.disk = new SimulatedDisk(new SplittableRandom(seed + 1));
         this.defect = defect;
         this.seenDisk = defect.between(disk);
+        this.hasDirectWrites = seed % 2 == 1;
         this.isHeavy = random.nextInt(4) == 0;
         int referenceBytes = isHeavy ? 100_000 : 300 + random.nextInt(3_000);
         this.config = new LogDirectoryConfig(
@@ -449,6 +451,9 @@ final class WholeTransactionSimulation {
     }
 
     private void start() throws IOException {
+        // In half of the runs, a journal that was written directly is continued through the page cache, and the
+        // reverse.
+        disk.allowDirect(hasDirectWrites && crashes % 3 != 1);
         for (int attempt = 0; attempt < MAX_STARTS_IN_A_ROW; attempt++) {
             if (attempt < 5 && random.nextInt(3) == 0) {
                 disk.crashAfter(random.nextInt(150));

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * #forceDirectory}.
  */
 public interface Disk extends AutoCloseable {
+    /** The alignment that a file requires if it {@linkplain DiskFile#isDirect bypasses the page cache}. */
+    int BLOCK_BYTES = 4096;
+
     /** Opens a file for reading and writing. Creates it if it does not exist. */
     DiskFile open(String path) throws IOException;
 
@@ -23,6 +26,11 @@ public interface Disk extends AutoCloseable {
      */
     default DiskFile openBriefly(String path) throws IOException {
         return open(path);
+    }
+
+    /** Opens an existing file so that it {@linkplain DiskFile#isDirect bypasses the page cache}. Returns null if that is not possible. */
+    default @Nullable DiskFile openDirect(String path) {
+        return null;
     }
 
     /** Returns whether a file or directory exists. */

@@ -35,6 +35,14 @@ public interface DiskFile extends AutoCloseable {
         return into.position() - start;
     }
 
+    /**
+     * Returns whether the file bypasses the page cache. The position, the size and the memory address of each read and write must
+     * then be multiples of {@link Disk#BLOCK_BYTES}. Written bytes still need a {@link #force}.
+     */
+    default boolean isDirect() {
+        return false;
+    }
+
     /** Returns the size of the file. */
     long size() throws IOException;
 

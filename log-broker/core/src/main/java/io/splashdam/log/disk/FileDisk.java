@@ -1,5 +1,6 @@
 package io.splashdam.log.disk;
 
+import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,9 +17,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Implements a data directory on the file system. Thread-safe. */
 public final class FileDisk implements Disk {
+    private static final Logger log = LoggerFactory.getLogger(FileDisk.class);
+
     private final Path root;
     private final SpareHandle spare;
 
@@ -34,12 +39,33 @@ public final class FileDisk implements Disk {
 
     @Override
     public DiskFile open(String path) throws IOException {
-        return new OpenFile(channel(path), () -> {});
+        return new OpenFile(channel(path), false, () -> {});
     }
 
     @Override
     public DiskFile openBriefly(String path) throws IOException {
-        return new OpenFile(spare.open(() -> channel(path)), spare::keep);
+        return new OpenFile(spare.open(() -> channel(path)), false, spare::keep);
+    }
+
+    @Override
+    public @Nullable DiskFile openDirect(String path) {
+        try {
+            FileChannel channel = FileChannel.open(
+                    at(path), StandardOpenOption.READ, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+            try {
+                // This fails if the file system has larger blocks, as ZFS and NFS do.
+                ByteBuffer block = ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
+                channel.read(block.limit(BLOCK_BYTES), BLOCK_BYTES);
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
+            return new OpenFile(channel, true, () -> {});
+        } catch (IOException | UnsupportedOperationException | NoClassDefFoundError e) {
+            // The class of the option is missing in a Java runtime without the module jdk.unsupported.
+            log.debug("{} is written through the page cache: {}", path, e.toString());
+            return null;
+        }
     }
 
     private FileChannel channel(String path) throws IOException {
@@ -163,7 +189,7 @@ public final class FileDisk implements Disk {
         return existing != null && Files.isDirectory(existing) && Files.isWritable(existing);
     }
 
-    private record OpenFile(FileChannel channel, Runnable onClosed) implements DiskFile {
+    private record OpenFile(FileChannel channel, boolean isDirect, Runnable onClosed) implements DiskFile {
         @Override
         public void write(long position, ByteBuffer[] buffers, int count) throws IOException {
             if (count == 1) {

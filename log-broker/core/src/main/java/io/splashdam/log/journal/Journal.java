@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
  *                                         ▲ position of the next entry
  * </pre>
  *
- * <p>Each entry begins at a multiple of 512 bytes. An entry is written only after all forces of the previous one have
+ * <p>Each entry begins at a multiple of 512 bytes, or of 4 KiB if the files bypass the page cache. An entry is written only after all forces of the previous one have
  * succeeded. The files are used in turn; a file is overwritten when the checkpoint covers all its entries.
  *
  * <p>Owned by the flush thread. The checkpointer prepares files and releases entries.
@@ -41,13 +41,13 @@ public final class Journal implements AutoCloseable {
     private final BatchDigest digest = new BatchDigest();
     private final List<ForceExecutor.Force> pendingForces = new ArrayList<>();
     private final List<Segment> segmentsToForce = new ArrayList<>();
+    private final List<ByteBuffer> gathered = new ArrayList<>();
+    private final EntryWriter writer = new EntryWriter();
     private final long[] lastSequenceIn;
 
     private Continuity continuity = log -> {};
     private JournalListener listener = JournalListener.NONE;
     private ByteBuffer header = ByteBuffer.allocateDirect(4 * 1024);
-    private ByteBuffer[] gathered = new ByteBuffer[64];
-    private int gatheredCount;
     private JournalEntry.Origin origin;
     private int file;
     private int position;
@@ -212,8 +212,7 @@ public final class Journal implements AutoCloseable {
         } finally {
             pendingForces.clear();
             segmentsToForce.clear();
-            Arrays.fill(gathered, 0, gatheredCount, null);
-            gatheredCount = 0;
+            gathered.clear();
         }
     }
 
@@ -233,9 +232,16 @@ public final class Journal implements AutoCloseable {
             WrittenBatches part = group.get(i);
             part.log().noteEntry(sequence, part.nextOffset());
         }
-        long inlineBytes = write(group, sequence);
+        long inlineBytes = encode(group, sequence);
         DiskFile journal = files.file(file);
-        pendingForces.add(journal::force);
+        int at = position;
+        lastSequenceIn[file] = sequence;
+        position += EntryWriter.paddedBytes(journal, (int) plan.entryBytes());
+        // A direct write waits for the disk, so it runs in parallel with the forces of the segments too.
+        pendingForces.add(() -> {
+            writer.write(journal, at, gathered);
+            journal.force();
+        });
         long referencedBytes = addReferenced(group);
         listener.onForce();
         forceExecutor.run(pendingForces);
@@ -296,7 +302,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private long write(List<WrittenBatches> group, long sequence) throws IOException {
+    private long encode(List<WrittenBatches> group, long sequence) {
         int bytes = (int) plan.entryBytes();
         int headerBytes = JournalEntry.HEADER_BYTES + group.size() * JournalEntry.PART_BYTES;
         if (headerBytes > header.capacity()) {
@@ -311,7 +317,7 @@ public final class Journal implements AutoCloseable {
                 sequence,
                 lastCommitted,
                 group.size());
-        gather(header);
+        gathered.add(header);
         long inlineBytes = 0;
         for (int i = 0; i < group.size(); i++) {
             WrittenBatches part = group.get(i);
@@ -319,24 +325,13 @@ public final class Journal implements AutoCloseable {
             if (!plan.isReference(i)) {
                 inlineBytes += part.bytes();
                 for (ByteBuffer batches : part.batches()) {
-                    gather(batches.duplicate());
+                    gathered.add(batches.duplicate());
                 }
             }
         }
         header.flip();
         header.putInt(JournalEntry.CRC_AT, crcOfHeader());
-        DiskFile journal = files.file(file);
-        lastSequenceIn[file] = sequence;
-        journal.write(position, gathered, gatheredCount);
-        position += (bytes + ALIGNMENT_BYTES - 1) / ALIGNMENT_BYTES * ALIGNMENT_BYTES;
         return inlineBytes;
-    }
-
-    private void gather(ByteBuffer bytes) {
-        if (gatheredCount == gathered.length) {
-            gathered = Arrays.copyOf(gathered, gatheredCount * 2);
-        }
-        gathered[gatheredCount++] = bytes;
     }
 
     private int digestOf(WrittenBatches part) {

@@ -49,10 +49,25 @@ public final class JournalFiles implements AutoCloseable {
     synchronized DiskFile file(int index) throws IOException {
         DiskFile known = files[index];
         if (known == null) {
-            known = prepare(path(index));
+            known = directIfPossible(path(index), prepare(path(index)));
             files[index] = known;
         }
         return known;
+    }
+
+    /** Replaces the descriptor of a forced file by one that bypasses the page cache (ADR 55). */
+    private DiskFile directIfPossible(String path, DiskFile cached) throws IOException {
+        DiskFile direct = fileBytes % Disk.BLOCK_BYTES == 0 ? disk.openDirect(path) : null;
+        if (direct == null) {
+            return cached;
+        }
+        try {
+            cached.close();
+        } catch (IOException e) {
+            direct.close();
+            throw e;
+        }
+        return direct;
     }
 
     /** Creates a file. If this fails, deletes it again, so that its space is available until the next attempt. */

@@ -5,7 +5,7 @@ public interface JournalListener {
     /** Ignores all events. */
     JournalListener NONE = (inlineBytes, referencedBytes, forces) -> {};
 
-    /** Called when an entry has been written, before it is forced together with the segments that it refers to. */
+    /** Called before an entry is written and forced, together with the segments that it refers to. */
     default void onForce() {}
 
     /**

@@ -3,7 +3,9 @@ package io.splashdam.log.journal;
 import io.splashdam.log.Durability;
 import io.splashdam.log.PartitionLog;
 import io.splashdam.log.WrittenBatches;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Decides which batches of a group are written to the journal entry, and which the entry only refers to. Does no I/O.
@@ -38,36 +40,27 @@ final class JournalPlan {
             isReference = new boolean[count * 2];
         }
         entryBytes = JournalEntry.HEADER_BYTES + (long) count * JournalEntry.PART_BYTES;
-        choose(group, true);
-        choose(group, false);
+        Map<PartitionLog, Long> bytesOfLogs = new IdentityHashMap<>(count);
+        for (WrittenBatches part : group) {
+            bytesOfLogs.merge(part.log(), (long) part.bytes(), Long::sum);
+        }
+        choose(group, bytesOfLogs, true);
+        choose(group, bytesOfLogs, false);
         return this;
     }
 
-    private void choose(List<WrittenBatches> group, boolean ofOs) {
+    private void choose(List<WrittenBatches> group, Map<PartitionLog, Long> bytesOfLogs, boolean ofOs) {
         for (int i = 0; i < count; i++) {
             WrittenBatches part = group.get(i);
             boolean isOs = part.log().config().durability() == Durability.OS;
             if (isOs == ofOs) {
-                boolean isLarge = !isOs && bytesTo(group, part.log()) >= referenceBytes;
+                boolean isLarge = !isOs && bytesOfLogs.getOrDefault(part.log(), 0L) >= referenceBytes;
                 boolean refer = isLarge || entryBytes + part.bytes() > maxEntryBytes;
                 isReference[i] = refer;
                 references += refer ? 1 : 0;
                 entryBytes += refer ? 0 : part.bytes();
             }
         }
-    }
-
-    /**
-     * Returns the size of all batches of a log in the group. The linear search is cheap, because a group has few parts.
-     */
-    private static long bytesTo(List<WrittenBatches> group, PartitionLog log) {
-        long bytes = 0;
-        for (int i = 0; i < group.size(); i++) {
-            if (group.get(i).log() == log) {
-                bytes += group.get(i).bytes();
-            }
-        }
-        return bytes;
     }
 
     boolean isReference(int part) {

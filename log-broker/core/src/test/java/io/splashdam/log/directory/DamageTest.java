@@ -11,6 +11,7 @@ import io.splashdam.log.segment.LogSlice;
 import io.splashdam.log.segment.TimestampedOffset;
 import io.splashdam.record.BatchBuilder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,13 +104,19 @@ class DamageTest {
         again.directory.close();
     }
 
+    /** Finds the entry by its magic number, because the alignment depends on the file system. */
+    private int secondEntryPosition() throws IOException {
+        return Files.readString(file(".journal", 0), StandardCharsets.ISO_8859_1)
+                .indexOf("SDJE", 1);
+    }
+
     @Test
     void aTornLastEntryIsIgnored() throws IOException {
         LogFixture logFixture = open(LogFixture.FSYNC);
         logFixture.append(2, 100, 1000);
         logFixture.append(2, 100, 1001);
         logFixture.kill();
-        LogCorrupter.flipByte(file(".journal", 0), 512 + 200);
+        LogCorrupter.flipByte(file(".journal", 0), secondEntryPosition() + 200);
 
         LogFixture again = open(LogFixture.FSYNC);
 
@@ -124,7 +131,7 @@ class DamageTest {
         logFixture.append(2, 100, 1001);
         logFixture.append(2, 100, 1002);
         logFixture.kill();
-        LogCorrupter.flipByte(file(".journal", 0), 512 + 200);
+        LogCorrupter.flipByte(file(".journal", 0), secondEntryPosition() + 200);
 
         assertThatThrownBy(() -> open(LogFixture.FSYNC))
                 .isInstanceOf(CorruptLogException.class)

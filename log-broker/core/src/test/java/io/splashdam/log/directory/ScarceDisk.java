@@ -21,6 +21,9 @@ final class ScarceDisk {
         this.limit = limit;
         this.disk = (Disk) Proxy.newProxyInstance(
                 Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("openDirect")) {
+                        return null;
+                    }
                     boolean opens = method.getName().startsWith("open");
                     if (opens) {
                         take((String) arguments[0]);
