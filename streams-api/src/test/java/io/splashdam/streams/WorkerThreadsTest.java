@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.serde.ConfiguredSerde;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
@@ -24,11 +25,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -148,6 +151,52 @@ class WorkerThreadsTest {
             write(5);
             awaitCounts(5);
         }
+    }
+
+    @Test
+    void functionOnAWorkerDoesNotWaitForItselfWhenItClosesTheApplication() {
+        CompletableFuture<StreamsApp> started = new CompletableFuture<>();
+        CompletableFuture<Boolean> hasEnded = new CompletableFuture<>();
+        Function<String, List<String>> closing = value -> {
+            hasEnded.complete(started.join().close(Duration.ofMinutes(1)));
+            return List.of(value);
+        };
+        write(1);
+        try (StreamsApp app = start(closing, (key, value) -> {}, config())) {
+            started.complete(app);
+            soon().until(() -> app.state() == State.NOT_RUNNING);
+        }
+        assertThat(hasEnded).isCompletedWithValue(false);
+    }
+
+    @Test
+    void instanceOfADefaultSerdeIsNotSharedBetweenAWorkerAndTheStreamThread() {
+        AtomicInteger shared = new AtomicInteger();
+        Serde<String> serde = new ConfiguredSerde<>(() -> {
+            AtomicBoolean hasWritten = new AtomicBoolean();
+            return Serdes.serdeFrom(
+                    (topic, text) -> {
+                        hasWritten.set(true);
+                        return text.getBytes(StandardCharsets.UTF_8);
+                    },
+                    (topic, bytes) -> {
+                        shared.addAndGet(hasWritten.get() ? 1 : 0);
+                        return new String(bytes, StandardCharsets.UTF_8);
+                    });
+        });
+        AtomicInteger received = new AtomicInteger();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                .map((key, value) -> KeyValue.pair(keyOf(value), value))
+                .repartition()
+                .foreach((key, value) -> received.incrementAndGet());
+        write(1);
+        try (StreamsApp app =
+                new StreamsApp(builder.build(), config().withDefaultSerdes(serde, serde), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> received.get() == PARTITIONS);
+        }
+        assertThat(shared).hasValue(0);
     }
 
     @Test

@@ -618,8 +618,10 @@ public final class StreamThread {
         LockSupport.unpark(thread);
     }
 
-    /** Returns true if the thread has ended within the timeout. The thread itself gets false at once. */
+    /** Returns true if the thread has ended within the timeout. The thread and its workers get false at once. */
     public boolean awaitEnd(long timeoutMs) throws InterruptedException {
-        return !thread.equals(Thread.currentThread()) && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+        return !thread.equals(Thread.currentThread())
+                && !Workers.isCallerWorkerOf(thread)
+                && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -28,6 +28,9 @@ final class WorkQueue {
 
     private static final int MAX_SPARE_BATCHES = 256;
 
+    /** Buffers up to this size are reused, however little they have held. */
+    private static final int SMALL_BUFFER_BYTES = 64 << 10;
+
     private static final long MAX_WAIT_NS = 10_000_000;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -111,9 +114,7 @@ final class WorkQueue {
      * @throws CancellationException if the queue has been closed
      */
     void addResult(Job job, LocalPartition partition, RecordBatch records) {
-        long bytes = (long) records.count() * ROW_BYTES
-                + records.keys().ownBytes()
-                + records.values().ownBytes();
+        long bytes = sizeBytes(records);
         lock.lock();
         try {
             job.results.add(new Result(partition, records, bytes));
@@ -128,6 +129,13 @@ final class WorkQueue {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Returns the size of the rows of a batch that owns its bytes. */
+    static long sizeBytes(RecordBatch records) {
+        return (long) records.count() * ROW_BYTES
+                + records.keys().ownBytes()
+                + records.values().ownBytes();
     }
 
     /** Ends a job. After a failure, no other job of its task is started. Called by a worker. */
@@ -171,8 +179,17 @@ final class WorkQueue {
         }
     }
 
-    /** Keeps the batch of a result that has been processed for later results. Called by the stream thread. */
+    /**
+     * Keeps the batch of a result that has been processed for later results, unless its buffers were mostly unused.
+     * With skewed keys, all batches would otherwise grow to the size that the busiest partition needs. Called by the
+     * stream thread.
+     */
     void recycle(RecordBatch records) {
+        long bufferBytes =
+                (long) records.keys().bytes().length + records.values().bytes().length;
+        if (bufferBytes > Math.max(SMALL_BUFFER_BYTES, 4 * sizeBytes(records))) {
+            return;
+        }
         records.clear();
         lock.lock();
         try {

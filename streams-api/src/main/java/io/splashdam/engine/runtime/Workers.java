@@ -35,6 +35,9 @@ final class Workers implements AutoCloseable {
     private static final long MAX_PENDING_INPUT_BYTES = 8 << 20;
     private static final long CLOSE_CHECK_NS = 1_000_000;
 
+    /** Set only on workers. */
+    private static final ThreadLocal<@Nullable Thread> STREAM_THREAD = new ThreadLocal<>();
+
     private final WorkQueue queue = new WorkQueue();
     private final List<Thread> threads = new ArrayList<>();
     /** Does not change after the threads have been started. */
@@ -86,14 +89,21 @@ final class Workers implements AutoCloseable {
      */
     void start(int count, List<Task> tasks, List<LocalPartition> upstreamFirst) {
         tasks.forEach(task -> resultsOf.put(task, new TaskResults(task, upstreamFirst)));
+        Thread owner = Thread.currentThread();
         for (int number = 1; number <= Math.min(count, tasks.size()); number++) {
-            Thread thread = new Thread(this::work, Thread.currentThread().getName() + "-Worker-" + number);
+            Thread thread = new Thread(() -> work(owner), owner.getName() + "-Worker-" + number);
             threads.add(thread);
             thread.start();
         }
     }
 
-    private void work() {
+    /** Returns true if the caller is a worker of this stream thread, which therefore cannot end before it. */
+    static boolean isCallerWorkerOf(Thread streamThread) {
+        return streamThread.equals(STREAM_THREAD.get());
+    }
+
+    private void work(Thread owner) {
+        STREAM_THREAD.set(owner);
         for (Job job = queue.start(); job != null; job = queue.start()) {
             Throwable failure = null;
             try {
@@ -116,7 +126,7 @@ final class Workers implements AutoCloseable {
         copy.copyFrom(batch);
         Job job = new Job(task, topic, copy);
         pending.add(job);
-        pendingBytes += copy.bytes();
+        pendingBytes += WorkQueue.sizeBytes(copy.records());
         queue.add(job);
     }
 
@@ -155,7 +165,7 @@ final class Workers implements AutoCloseable {
                 queue.awaitResult(job);
             }
         }
-        pendingBytes -= job.input.bytes();
+        pendingBytes -= WorkQueue.sizeBytes(job.input.records());
         spare.push(job.input);
         rethrow(job.failure());
     }

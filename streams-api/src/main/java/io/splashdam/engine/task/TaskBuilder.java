@@ -314,7 +314,9 @@ public final class TaskBuilder {
                     partitioner,
                     new SinkSerializer(
                             sink.name(), sink.topic(), Codecs.forTopic(keySerde, topic), valueCodec.get(), policy),
-                    new LocalExchange.ReadingCodecs(Codecs.forTopic(keySerde, topic), valueCodec.get()));
+                    // The reader may run on another thread, so it gets its own instances of default serdes.
+                    new LocalExchange.ReadingCodecs(
+                            Codecs.forTopic(serdes.key(sink.name(), sink.keySerde()), topic), valueCodec.get()));
         }
         Serde<?> valueSerde = serdes.value(sink.name(), sink.valueSerde());
         Function<String, SinkSerializer> serializers = topic -> new SinkSerializer(
