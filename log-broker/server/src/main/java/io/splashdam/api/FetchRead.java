@@ -271,6 +271,11 @@ final class FetchRead {
                 List.of());
     }
 
+    /** Returns whether a partition's records may be copied into a response that has {@code copiedBytes} of copies. */
+    static boolean mayCopy(int bytes, int copiedBytes, int sendfileMinBytes) {
+        return bytes < sendfileMinBytes && bytes <= MAX_COPIED_BYTES - copiedBytes;
+    }
+
     /**
      * Adds the results of all partitions to {@code responses}. Returns the addresses of the leaders that they name.
      */
@@ -284,7 +289,7 @@ final class FetchRead {
             if (throttle != null && partition != null) {
                 throttle.onSent(partition, wanted.get(i).fetchOffset(), read.bytes());
             }
-            boolean mayCopy = copiedBytes < MAX_COPIED_BYTES && read.bytes() < sendfileMinBytes;
+            boolean mayCopy = mayCopy(read.bytes(), copiedBytes, sendfileMinBytes);
             copiedBytes += mayCopy ? read.bytes() : 0;
             FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);
             timedRequest.error(response.error());
