@@ -6,7 +6,7 @@ package io.splashdam.engine.runtime;
  * about once a second by one thread.
  */
 public final class FlushSchedule {
-    /** This many changes can be replayed in a few seconds. More frequent flushes would slow down a busy application. */
+    /** This many changes can be replayed in a few seconds. */
     private static final long MANY_CHANGES = 5_000_000;
 
     /** This many changes can be replayed without a noticeable delay. */
