@@ -1,6 +1,5 @@
 package io.splashdam.log.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -50,8 +49,9 @@ public final class FileDisk implements Disk {
     @Override
     public @Nullable DiskFile openDirect(String path) {
         try {
-            FileChannel channel = FileChannel.open(
-                    at(path), StandardOpenOption.READ, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+            // Javadoc warns about an import of this class.
+            var direct = com.sun.nio.file.ExtendedOpenOption.DIRECT;
+            FileChannel channel = FileChannel.open(at(path), StandardOpenOption.READ, StandardOpenOption.WRITE, direct);
             try {
                 // This fails if the file system has larger blocks, as ZFS and NFS do.
                 ByteBuffer block = ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
