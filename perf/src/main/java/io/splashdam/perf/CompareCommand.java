@@ -6,7 +6,6 @@ import io.splashdam.cli.shell.Json;
 import io.splashdam.cli.shell.OutputOptions;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.cli.shell.Words;
-import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Comparison;
@@ -15,7 +14,6 @@ import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
 import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.jars.FetchOptions;
-import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.ApplicationOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,25 +135,10 @@ final class CompareCommand implements Callable<Integer> {
         // The clients log each retry, which would hide the progress and slow down the side that causes it.
         // Their failures reach the report as exceptions.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache.kafka", "off");
-        try (Workspace workspace = openWorkspace()) {
-            try {
-                return compare(new Bench(isQuick, scale, workspace, fetch.cache(terminal.err()), terminal.err()));
-            } catch (LoadFailure | IOException | RuntimeException e) {
-                if (workspace.isClosed()) {
-                    throw new CommandFailure(ExitCode.FAILED, "the comparison was interrupted", "");
-                }
-                throw e instanceof LoadFailure ? new CommandFailure(ExitCode.FAILED, "" + e.getMessage(), "") : e;
-            }
-        }
-    }
-
-    private Workspace openWorkspace() {
-        try {
-            return Workspace.in(directory.toAbsolutePath());
-        } catch (IOException e) {
-            throw CommandFailure.usage(
-                    "cannot create a directory in " + directory.toAbsolutePath(), "choose another with --dir");
-        }
+        return Workspaces.run(
+                directory,
+                workspace ->
+                        compare(new Bench(isQuick, scale, workspace, fetch.cache(terminal.err()), terminal.err())));
     }
 
     private Report compare(Bench bench) throws Exception {

@@ -84,7 +84,7 @@ final class ConsumeLoadCommand extends LoadCommand {
             }
             long records = options.recordsOr(RECORDS);
             terminal().err().printf("filling the topic with %,d records%n", records);
-            var meter = new Meter();
+            Meter meter = meters().next();
             filling.run(new LoadPlan(records, Long.MAX_VALUE, 0, 0), meter);
             Throwable failure = meter.failure();
             if (failure != null) {

@@ -8,6 +8,8 @@ import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.Contender;
 import io.splashdam.perf.compare.LocalContender;
 import io.splashdam.perf.jars.KafkaJars;
+import io.splashdam.perf.kafka.ConnectionSettings;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,7 +40,10 @@ final class ContenderOptions {
             description = "Local processes of the broker of --against, whose CPU time and memory are measured.")
     private List<Long> pids = new ArrayList<>();
 
-    @Option(names = "--command-config", paramLabel = "FILE", description = "Client settings for --against.")
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "Security and connection settings for --against.")
     private @Nullable Path clientSettings;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Setting of Splashdam's brokers. Repeatable.")
@@ -73,9 +78,16 @@ final class ContenderOptions {
     }
 
     /** Returns the other side. Fetches Apache Kafka if it is needed. */
-    Contender other(Bench bench) {
+    Contender other(Bench bench) throws IOException {
         if (against != null) {
-            return Contender.running(ConnectOptions.to(against, Map.of()).withFile(clientSettings), nodes, pids, bench);
+            var settings =
+                    ConnectionSettings.of(ConnectOptions.to(against, Map.of()).withFile(clientSettings));
+            if (!settings.ignored().isEmpty()) {
+                bench.progress()
+                        .println("ignoring the client settings " + String.join(", ", settings.ignored())
+                                + ", because both sides get the same producers and consumers");
+            }
+            return Contender.running(bench.workspace().connectTo(against, settings.kept()), nodes, pids, bench);
         }
         var kafka = new KafkaProduct(bench.jars().fetch(KafkaJars.BROKER.jars()), kafkaSettings);
         return new LocalContender(kafka, nodes, bench.workspace());

@@ -4,12 +4,14 @@ import io.splashdam.cli.shell.CommandFailure;
 import io.splashdam.cli.shell.ExitCode;
 import io.splashdam.cli.shell.Json;
 import io.splashdam.cli.shell.OutputOptions;
+import io.splashdam.cli.shell.StopSignal;
 import io.splashdam.cli.shell.Table;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.Measurement;
+import io.splashdam.perf.load.Meters;
 import io.splashdam.perf.measure.Figures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +31,7 @@ abstract class LoadCommand implements Callable<Integer> {
     private static final double US_PER_MS = 1_000;
 
     private final Terminal terminal;
+    private final Meters meters = new Meters();
 
     @Mixin
     private LoadOptions options = new LoadOptions();
@@ -61,7 +64,8 @@ abstract class LoadCommand implements Callable<Integer> {
                             && !Files.isDirectory(percentilesFile);
             LoadOptions.require(isPossible, "--hgrm " + percentilesFile, "a file in a directory that exists");
         }
-        try {
+        // After Ctrl-C the load fails, so that its topic is still deleted.
+        try (var signal = new StopSignal(meters::cancel)) {
             print(figures(options, records));
         } catch (LoadFailure | UncheckedIOException e) {
             throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
@@ -71,7 +75,7 @@ abstract class LoadCommand implements Callable<Integer> {
 
     Figures measure(Load load, LoadPlan loadPlan) throws Exception {
         try (load) {
-            Measurement measurement = options.measurement(loadPlan, terminal.err());
+            Measurement measurement = options.measurement(loadPlan, terminal.err(), meters);
             Figures figures = measurement.of(load);
             if (percentilesFile != null) {
                 write(measurement.latenciesUs(), percentilesFile);
@@ -88,6 +92,10 @@ abstract class LoadCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new LoadFailure("could not write --hgrm " + file + ": " + e, e);
         }
+    }
+
+    Meters meters() {
+        return meters;
     }
 
     Terminal terminal() {

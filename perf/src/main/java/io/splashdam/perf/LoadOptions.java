@@ -7,6 +7,7 @@ import io.splashdam.perf.kafka.KafkaTopic;
 import io.splashdam.perf.kafka.ProducerSettings;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.Measurement;
+import io.splashdam.perf.load.Meters;
 import io.splashdam.perf.load.TopicPlan;
 import io.splashdam.record.Compression;
 import java.io.PrintStream;
@@ -226,8 +227,8 @@ final class LoadOptions {
         return new LoadPlan(recordsOr(Long.MAX_VALUE), (long) (wanted * NS_PER_SECOND), rate, 0);
     }
 
-    Measurement measurement(LoadPlan loadPlan, PrintStream progress) {
+    Measurement measurement(LoadPlan loadPlan, PrintStream progress, Meters meters) {
         OptionalLong pid = brokerPid == null ? OptionalLong.empty() : OptionalLong.of(brokerPid);
-        return new Measurement(loadPlan, (long) (warmUpSeconds * NS_PER_SECOND), runs, pid, progress);
+        return new Measurement(loadPlan, (long) (warmUpSeconds * NS_PER_SECOND), runs, pid, progress, meters);
     }
 }

@@ -13,7 +13,6 @@ import io.splashdam.perf.scale.CurveResult;
 import io.splashdam.perf.scale.Point;
 import io.splashdam.perf.scale.ScalePlan;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +83,7 @@ final class ScaleCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws Exception {
         if (!(seconds > 0)) {
             throw CommandFailure.usage("--seconds is " + seconds, "use a number greater than 0");
         }
@@ -92,15 +91,13 @@ final class ScaleCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--sizes " + sizes + " does not fit --curves " + curves, "use one curve, and sizes from 1");
         }
-        try (Workspace workspace = Workspace.in(directory)) {
+        return Workspaces.run(directory, workspace -> {
             Files.createDirectories(results);
             for (Curve curve : curves) {
                 print(measure(curve, workspace));
             }
-        } catch (LoadFailure | IOException | UncheckedIOException e) {
-            throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
-        }
-        return ExitCode.OK.number();
+            return ExitCode.OK.number();
+        });
     }
 
     private CurveResult measure(Curve curve, Workspace workspace)

@@ -6,14 +6,11 @@ import io.splashdam.cli.shell.Json;
 import io.splashdam.cli.shell.OutputOptions;
 import io.splashdam.cli.shell.Table;
 import io.splashdam.cli.shell.Terminal;
-import io.splashdam.perf.cluster.Workspace;
-import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.plot.Numbers;
 import io.splashdam.perf.soak.Growth;
 import io.splashdam.perf.soak.Growth.Verdict;
 import io.splashdam.perf.soak.SoakFiles;
 import io.splashdam.perf.soak.SoakRun;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -80,19 +77,17 @@ final class SoakCommand implements Callable<Integer> {
     private record Report(String name, double minutes, long records, List<Growth> growth) {}
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws Exception {
         if (intervalS < 1 || !(minutes * 60 >= intervalS)) {
             throw CommandFailure.usage(
                     "--minutes " + minutes + " with --interval-s " + intervalS + " gives no sample",
                     "use an interval of at least 1 s that is not longer than the run");
         }
-        SoakRun.Result result;
-        try (Workspace workspace = Workspace.in(directory)) {
-            result = new SoakRun(workspace, new SoakFiles(results), terminal.err())
-                    .run((int) Math.round(minutes * 60 / intervalS), Duration.ofSeconds(intervalS), settings);
-        } catch (LoadFailure | IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), "");
-        }
+        int intervals = (int) Math.round(minutes * 60 / intervalS);
+        SoakRun.Result result = Workspaces.run(
+                directory,
+                workspace -> new SoakRun(workspace, new SoakFiles(results), terminal.err())
+                        .run(intervals, Duration.ofSeconds(intervalS), settings));
         var report = new Report("soak", minutes, result.records(), Growth.of(result.samples(), !ignoresTimes));
         if (output.isJson()) {
             terminal.out().println(Json.line(report));

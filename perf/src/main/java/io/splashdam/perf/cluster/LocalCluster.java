@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,10 +48,17 @@ public final class LocalCluster implements AutoCloseable {
         for (int id = 1; id <= nodeCount; id++) {
             cluster.nodes.add(new Node(id, freePort(), freePort(), workspace.newDirectory("node" + id)));
         }
+        // The nodes are formatted at the same time, as they are started, because this time is reported too.
+        Map<Node, Process> formatting = new LinkedHashMap<>();
         for (Node node : cluster.nodes) {
             Optional<ProcessBuilder> format = product.format(node, cluster.nodes);
-            if (format.isPresent() && cluster.launch(node, format.get()).waitFor() != 0) {
-                throw cluster.failure(node, "could not be formatted");
+            if (format.isPresent()) {
+                formatting.put(node, cluster.launch(node, format.get()));
+            }
+        }
+        for (Map.Entry<Node, Process> entry : formatting.entrySet()) {
+            if (entry.getValue().waitFor() != 0) {
+                throw cluster.failure(entry.getKey(), "could not be formatted");
             }
         }
         return cluster;

@@ -1,10 +1,12 @@
 package io.splashdam.perf.cluster;
 
+import io.splashdam.cli.shell.ConnectOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -46,6 +48,12 @@ public final class Workspace implements AutoCloseable {
     public synchronized Path newDirectory(String prefix) throws IOException {
         requireOpen();
         return Files.createTempDirectory(directory, prefix + "-");
+    }
+
+    /** Returns options with only these client settings, and none that the user's environment has for a cluster. */
+    public ConnectOptions connectTo(String bootstrap, Map<String, String> settings) throws IOException {
+        Path noSettings = Files.writeString(directory.resolve("client.properties"), "");
+        return ConnectOptions.to(bootstrap, settings).withFile(noSettings);
     }
 
     /** Starts a process that does not outlive this workspace. */

@@ -1,6 +1,5 @@
 package io.splashdam.perf.compare;
 
-import io.splashdam.cli.shell.ConnectOptions;
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.cluster.Product;
 import io.splashdam.perf.cluster.SplashdamProduct;
@@ -8,8 +7,6 @@ import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Report.Program;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +43,7 @@ public final class LocalContender implements Contender {
         try {
             long startNs = cluster.start();
             command = withoutLocalPaths(cluster.commandLine());
-            // Without a file, the clients would use the settings that the user's environment has for another cluster.
-            Path noSettings = Files.writeString(workspace.directory().resolve("client.properties"), "");
-            var connect = ConnectOptions.to(cluster.bootstrap(), Map.of()).withFile(noSettings);
+            var connect = workspace.connectTo(cluster.bootstrap(), Map.of());
             boolean isSplashdam = product instanceof SplashdamProduct;
             var side = new Side(product.name(), isSplashdam, connect, nodes, cluster, List.of(), Side.newTopicPrefix());
             return new Started(side, formatNs, startNs);

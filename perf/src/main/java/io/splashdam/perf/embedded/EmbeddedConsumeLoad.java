@@ -54,7 +54,7 @@ public final class EmbeddedConsumeLoad implements Load {
         }
         long startNs = System.nanoTime();
         long read = 0;
-        while (!readers.isEmpty() && !loadPlan.isFinished(read, System.nanoTime() - startNs)) {
+        while (!readers.isEmpty() && !meter.hasFailed() && !loadPlan.isFinished(read, System.nanoTime() - startNs)) {
             LocalReader reader = readers.remove(0);
             long polledNs = System.nanoTime();
             long count = readRecords(reader.poll(pollBytes, 0));

@@ -25,15 +25,12 @@ public final class KafkaConsumeLoad implements Load {
 
     private final KafkaTopic topic;
     private final List<TopicPartition> partitions;
-    private final Consumer<byte[], byte[]> consumer;
-
-    /** Creates a load and connects its consumer. */
-    public KafkaConsumeLoad(KafkaTopic topic) {
-        this(topic, MAX_POLL_RECORDS, 0);
-    }
+    private final Map<String, Object> config;
+    private Consumer<byte[], byte[]> consumer;
+    private boolean hasRun;
 
     /**
-     * Creates a load with a limited prefetch, and connects its consumer.
+     * Creates a load and its consumer.
      *
      * @param fetchBytes the maximum size of the records in a fetch response; 0 for the client's defaults
      */
@@ -48,9 +45,14 @@ public final class KafkaConsumeLoad implements Load {
             defaults.put("fetch.max.bytes", fetchBytes);
             defaults.put("max.partition.fetch.bytes", fetchBytes);
         }
-        var config = topic.connect().clientConfig(defaults);
-        this.consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(partitions);
+        this.config = topic.connect().clientConfig(defaults);
+        this.consumer = newConsumer(config, partitions);
+    }
+
+    private static Consumer<byte[], byte[]> newConsumer(Map<String, Object> config, List<TopicPartition> partitions) {
+        var created = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        created.assign(partitions);
+        return created;
     }
 
     @Override
@@ -68,15 +70,30 @@ public final class KafkaConsumeLoad implements Load {
         return ClientMetrics.total(consumer.metrics(), "consumer-fetch-manager-metrics", "fetch-total");
     }
 
+    /**
+     * Connects a consumer that has not run yet. One that has reached the end has a fetch waiting in the broker, which
+     * would delay its next request by up to {@code fetch.max.wait.ms}.
+     */
+    @Override
+    public void prepare() {
+        if (hasRun) {
+            consumer.close();
+            consumer = newConsumer(config, partitions);
+            hasRun = false;
+        }
+        consumer.endOffsets(partitions);
+    }
+
     /** Reads up to the end offsets, because transaction markers and compaction leave offsets without records. */
     @Override
     public void run(LoadPlan loadPlan, Meter meter) throws LoadFailure {
+        hasRun = true;
         consumer.seekToBeginning(partitions);
         Map<TopicPartition, Long> unreached = new HashMap<>(consumer.endOffsets(partitions));
         unreached.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
         long startNs = System.nanoTime();
         long lastNs = startNs;
-        while (!unreached.isEmpty() && !loadPlan.isFinished(meter.records(), lastNs - startNs)) {
+        while (!unreached.isEmpty() && !meter.hasFailed() && !loadPlan.isFinished(meter.records(), lastNs - startNs)) {
             long polledNs = System.nanoTime();
             ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(200));
             long nowNs = System.nanoTime();

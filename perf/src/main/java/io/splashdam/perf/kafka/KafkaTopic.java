@@ -7,6 +7,7 @@ import io.splashdam.cli.shell.KafkaFailures;
 import io.splashdam.perf.load.TopicPlan;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -70,18 +71,17 @@ public final class KafkaTopic implements AutoCloseable {
     }
 
     /**
-     * Returns the durability of the topic. Apache Kafka has no such setting; a topic that is flushed after each message
-     * counts as {@code fsync}.
+     * Returns the durability of the topic. Apache Kafka has no such setting. On both products, a topic that is flushed
+     * after each message counts as {@code fsync}.
      */
     private static String durability(Admin admin, ConnectOptions connect, String name) {
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
         Map<ConfigResource, Config> configs = KafkaFailures.await(
                 admin.describeConfigs(List.of(resource)).all(), "describing '" + name + "'", connect.bootstrap());
-        String set = value(configs.get(resource), "durability");
-        if (set != null) {
-            return set;
+        if ("1".equals(value(configs.get(resource), "flush.messages"))) {
+            return "fsync";
         }
-        return "1".equals(value(configs.get(resource), "flush.messages")) ? "fsync" : "os";
+        return Objects.requireNonNullElse(value(configs.get(resource), "durability"), "os");
     }
 
     private static @Nullable String value(@Nullable Config config, String key) {

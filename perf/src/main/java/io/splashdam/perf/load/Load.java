@@ -18,6 +18,9 @@ public interface Load extends AutoCloseable {
         return 0;
     }
 
+    /** Does the work before a run that is not to be measured, such as connecting. */
+    default void prepare() {}
+
     /** Runs the plan. Returns when all records are completed, or when the meter has recorded a failure. */
     void run(LoadPlan loadPlan, Meter meter) throws Exception;
 

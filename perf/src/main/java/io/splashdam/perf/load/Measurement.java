@@ -18,6 +18,7 @@ public final class Measurement {
     private final int runs;
     private final OptionalLong brokerPid;
     private final PrintStream progress;
+    private final Meters meters;
     private final Histogram latenciesUs = new Histogram(3);
 
     /**
@@ -26,12 +27,14 @@ public final class Measurement {
      * @param brokerPid the process whose resource usage is measured; empty for this process
      * @param progress receives a line with the progress every few seconds
      */
-    public Measurement(LoadPlan loadPlan, long warmUpNs, int runs, OptionalLong brokerPid, PrintStream progress) {
+    public Measurement(
+            LoadPlan loadPlan, long warmUpNs, int runs, OptionalLong brokerPid, PrintStream progress, Meters meters) {
         this.loadPlan = loadPlan;
         this.warmUpNs = warmUpNs;
         this.runs = runs;
         this.brokerPid = brokerPid;
         this.progress = progress;
+        this.meters = meters;
     }
 
     /** Runs the load and returns the result. */
@@ -53,6 +56,7 @@ public final class Measurement {
     }
 
     private Figures measured(Load load, String label) throws Exception {
+        load.prepare();
         long requestsBefore = load.requests();
         ProcessFigures clientBefore = ProcessFigures.ofThisProcess();
         ProcessFigures before = broker(clientBefore);
@@ -72,7 +76,7 @@ public final class Measurement {
     }
 
     private Meter run(Load load, LoadPlan loadPlan, String label) throws Exception {
-        var meter = new Meter();
+        Meter meter = meters.next();
         try (var shown = LoadProgress.of(load.name() + ": " + label, meter, progress)) {
             load.run(loadPlan, meter);
         }

@@ -1,7 +1,6 @@
 package io.splashdam.perf.measure;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -104,14 +103,15 @@ public record Figures(
     }
 
     private static double middle(List<Figures> runs, ToDoubleFunction<Figures> figure) {
-        double[] sorted = runs.stream().mapToDouble(figure).sorted().toArray();
-        return sorted[sorted.length / 2];
+        return rounded(
+                Spread.of(runs.stream().map(figure::applyAsDouble).toList()).median());
     }
 
     private static long middle(List<Figures> runs, ToLongFunction<Figures> figure) {
-        long[] sorted = runs.stream().mapToLong(figure).toArray();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
+        return Math.round(Spread.of(runs.stream()
+                        .map(run -> (double) figure.applyAsLong(run))
+                        .toList())
+                .median());
     }
 
     private static double rounded(double value) {

@@ -1,5 +1,6 @@
 package io.splashdam.perf.soak;
 
+import io.splashdam.perf.measure.Spread;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,13 +56,12 @@ public record Growth(String process, String quantity, double early, double late,
     }
 
     private static double median(List<Sample> samples, String process, Quantity quantity) {
-        double[] sorted = samples.stream()
-                .mapToDouble(sample -> sample.value(process, quantity))
+        List<Double> values = samples.stream()
+                .map(sample -> sample.value(process, quantity))
                 .filter(Double::isFinite)
-                .sorted()
-                .toArray();
-        return sorted.length < MIN_SAMPLES_PER_THIRD
+                .toList();
+        return values.size() < MIN_SAMPLES_PER_THIRD
                 ? Double.NaN
-                : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+                : Spread.of(values).median();
     }
 }

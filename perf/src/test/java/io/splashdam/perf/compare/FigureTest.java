@@ -3,6 +3,7 @@ package io.splashdam.perf.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.perf.compare.Figure.Verdict;
+import io.splashdam.perf.measure.Spread;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -30,6 +30,14 @@ class FiguresTest {
     }
 
     @Test
+    void theMedianOfTwoRunsIsNotTheFasterOne() {
+        var median = Figures.median(List.of(figures(3_000, 1), figures(1_000, 1)));
+
+        assertThat(median.recordsPerS()).isEqualTo(2_000);
+        assertThat(median.records()).isEqualTo(2_000);
+    }
+
+    @Test
     void aRunWithoutRecordsHasFiguresToo() {
         var usage = new Figures.Usage(BEFORE, AFTER, 0, 1);
 

@@ -133,8 +133,7 @@ final class ReadWorkload implements ComparedWorkload {
             while (passes.size() < input.passes()) {
                 Load load = new KafkaConsumeLoad(topic.topic(), prefetch.maxPollRecords(), prefetch.fetchBytes());
                 passes.add(load);
-                // This only connects the consumer.
-                new LoadRun(topic.side()).add(load, plan(0));
+                load.prepare();
             }
             var run = new LoadRun(topic.side());
             for (Load load : passes) {

@@ -4,7 +4,7 @@ import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Metric;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
-import io.splashdam.perf.compare.Spread;
+import io.splashdam.perf.measure.Spread;
 import io.splashdam.perf.plot.Numbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,8 +85,10 @@ record Notes(Report report) {
                         + " value divided by the other side's within one pair; the table shows the median and the"
                         + " range of these ratios. A side is ahead if it was better in every pair.",
                 "Durability fsync means that a record is forced to disk before it is acknowledged, and os that it is"
-                        + " only passed to the operating system. Both products keep their defaults, except in the"
-                        + " rows that are called durable.",
+                        + " only passed to the operating system. The rows that are called durable set"
+                        + " flush.messages=1. Other settings that differ from the defaults are listed below.",
+                "Each broker has the Java options of its own start script. Splashdam's script adds a class archive"
+                        + " and a smaller heap, which account for a part of the differences in start time and memory.",
                 "Figures are warm unless they are marked as cold. Warm brokers had received "
                         + amount(report.run().warmUpRecords()) + " records of 100 B, the earlier workloads, and the"
                         + " warm-up of the row. For cold figures, each pair has new brokers, which run the cold rows"

@@ -4,7 +4,7 @@ import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Metric;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
-import io.splashdam.perf.compare.Spread;
+import io.splashdam.perf.measure.Spread;
 import io.splashdam.perf.plot.Axis;
 import io.splashdam.perf.plot.BarChart;
 import io.splashdam.perf.plot.BarChart.Bar;

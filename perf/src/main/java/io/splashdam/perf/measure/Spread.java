@@ -1,4 +1,4 @@
-package io.splashdam.perf.compare;
+package io.splashdam.perf.measure;
 
 import java.util.Collection;
 
