@@ -1,5 +1,6 @@
 package io.splashdam.engine.app;
 
+import io.splashdam.engine.dsl.ConfiguredExtractor;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
@@ -12,6 +13,7 @@ import io.splashdam.streams.errors.ProductionExceptionHandler;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 
 /** Creates exception handlers from settings whose values are {@code fail}, {@code continue} or a class name. */
@@ -63,10 +65,20 @@ public final class HandlerSettings {
     }
 
     /** Creates the {@code default.timestamp.extractor}. The names of Kafka's built-in extractors are accepted too. */
-    static @Nullable TimestampExtractor timestampExtractor(@Nullable String chosen) {
-        return chosen == null
-                ? null
-                : instantiate(StreamsConfig.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG, chosen, TimestampExtractor.class);
+    static @Nullable TimestampExtractor timestampExtractor(@Nullable String chosen, Map<String, ?> asGiven) {
+        if (chosen == null) {
+            return null;
+        }
+        Supplier<TimestampExtractor> factory = () -> {
+            var extractor = instantiate(
+                    StreamsConfig.DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG, chosen, TimestampExtractor.class);
+            if (extractor instanceof Configurable configurable) {
+                configurable.configure(asGiven);
+            }
+            return extractor;
+        };
+        boolean isBuiltIn = chosen.startsWith(KAFKAS + ".processor.") || chosen.startsWith(OURS + ".processor.");
+        return isBuiltIn ? factory.get() : new ConfiguredExtractor(factory);
     }
 
     /** Creates an instance of a class. The name of a class of Kafka Streams means the class of the same name here. */

@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,10 +150,8 @@ public final class StreamsSettings {
                 guarantee == ProcessingGuarantee.EXACTLY_ONCE
                         ? Artifact.EXACTLY_ONCE_COMMIT_INTERVAL_MS
                         : Artifact.DEFAULTS.commitIntervalMs());
-        TimestampExtractor extractor = HandlerSettings.timestampExtractor(settings.get("default.timestamp.extractor"));
-        if (extractor instanceof Configurable configurable) {
-            configurable.configure(asGiven);
-        }
+        TimestampExtractor extractor =
+                HandlerSettings.timestampExtractor(settings.get("default.timestamp.extractor"), asGiven);
         return new AppConfig(
                 id,
                 Path.of(settings.getOrDefault("state.dir", byDefault.stateDir().toString())),

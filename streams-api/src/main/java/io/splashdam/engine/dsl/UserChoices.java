@@ -25,24 +25,32 @@ public final class UserChoices {
     private UserChoices() {}
 
     public static @Nullable RowTimestampExtractor times(@Nullable TimestampExtractor extractor) {
-        return extractor == null
-                ? null
-                : (topic, partition, offset, batch, row, partitionTimeMs) -> extractor.extract(
-                        new ConsumerRecord<>(
-                                topic,
-                                partition,
-                                offset,
-                                batch.timestampMs(row),
-                                TimestampType.CREATE_TIME,
-                                batch.keys().length(row) < 0 ? -1 : batch.keys().length(row),
-                                batch.values().length(row) < 0
-                                        ? -1
-                                        : batch.values().length(row),
-                                batch.keys().get(row),
-                                batch.values().get(row),
-                                new RecordHeaders(batch.headers(row)),
-                                Optional.empty()),
-                        partitionTimeMs);
+        return extractor == null ? null : new Times(extractor);
+    }
+
+    private record Times(TimestampExtractor extractor) implements RowTimestampExtractor {
+        @Override
+        public long timeMs(String topic, int partition, long offset, RecordBatch batch, int row, long partitionTimeMs) {
+            return extractor.extract(
+                    new ConsumerRecord<>(
+                            topic,
+                            partition,
+                            offset,
+                            batch.timestampMs(row),
+                            TimestampType.CREATE_TIME,
+                            batch.keys().length(row) < 0 ? -1 : batch.keys().length(row),
+                            batch.values().length(row) < 0 ? -1 : batch.values().length(row),
+                            batch.keys().get(row),
+                            batch.values().get(row),
+                            new RecordHeaders(batch.headers(row)),
+                            Optional.empty()),
+                    partitionTimeMs);
+        }
+
+        @Override
+        public RowTimestampExtractor forTask() {
+            return extractor instanceof ConfiguredExtractor configured ? new Times(configured.newInstance()) : this;
+        }
     }
 
     static @Nullable RowPartitioner partitions(@Nullable StreamPartitioner<?, ?> partitioner) {

@@ -2,7 +2,7 @@ package io.splashdam.engine.operator;
 
 import io.splashdam.engine.topology.SourceTimestampExtractor;
 
-/** Extracts the timestamps of a source's records. All tasks use the same instance. */
+/** Extracts the timestamps of a source's records. */
 @FunctionalInterface
 public interface RowTimestampExtractor extends SourceTimestampExtractor {
     /**
@@ -11,4 +11,9 @@ public interface RowTimestampExtractor extends SourceTimestampExtractor {
      * @param partitionTimeMs the highest timestamp of the partition's earlier records, or -1 for the first record
      */
     long timeMs(String topic, int partition, long offset, RecordBatch batch, int row, long partitionTimeMs);
+
+    /** Returns the instance for a new task. By default, all tasks use the same one. */
+    default RowTimestampExtractor forTask() {
+        return this;
+    }
 }

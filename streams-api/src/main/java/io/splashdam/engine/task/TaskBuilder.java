@@ -98,7 +98,10 @@ public final class TaskBuilder {
         this.taskProgress = new TaskProgress(
                 WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null);
         this.policy = new FailurePolicy(
-                new TaskId(part.id(), partition), taskProgress, environment.handlers(), environment.outputs());
+                new TaskId(part.id(), partition),
+                taskProgress,
+                environment.handlers().forTask(),
+                environment.outputs());
         this.punctuations = new Punctuations(policy.failureHandler());
         this.topology = topology;
         this.part = part;
@@ -262,7 +265,7 @@ public final class TaskBuilder {
                 valueCodec,
                 new TimestampAssigner(
                         source.name(),
-                        source.timestampExtractor() instanceof RowTimestampExtractor times ? times : null),
+                        source.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null),
                 source.watermarks(),
                 isOfChanges ? new ChangeCodec() : null);
     }

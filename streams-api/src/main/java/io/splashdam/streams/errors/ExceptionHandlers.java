@@ -78,6 +78,33 @@ public record ExceptionHandlers(
                 : withProcessing(new LogAndFailProcessingExceptionHandler());
     }
 
+    /**
+     * Returns the handlers of a new task. As in Kafka Streams, it gets its own instance of each of the application's
+     * classes that the settings name, so that these need not be thread-safe.
+     */
+    public ExceptionHandlers forTask() {
+        if (!isNamed(deserialization) && !isNamed(processing) && !isNamed(production)) {
+            return this;
+        }
+        return new ExceptionHandlers(own(deserialization), own(processing), own(production), deadLetterTopic, settings);
+    }
+
+    private boolean isNamed(Object handler) {
+        Class<?> type = handler.getClass();
+        return !type.getPackageName().equals(ExceptionHandlers.class.getPackageName())
+                && (settings.containsValue(type) || settings.containsValue(type.getName()));
+    }
+
+    @SuppressWarnings("unchecked") // the new instance has the class of the old one
+    private <T> T own(T handler) {
+        try {
+            return isNamed(handler) ? (T) handler.getClass().getConstructor().newInstance() : handler;
+        } catch (ReflectiveOperationException e) {
+            throw new StreamsException(
+                    "Cannot create another instance of " + handler.getClass().getName(), e);
+        }
+    }
+
     /** Returns true if every unreadable record stops the application, so that records can be deserialized lazily. */
     public boolean failsReading() {
         return deserialization.getClass() == LogAndFailExceptionHandler.class;
