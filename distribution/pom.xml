@@ -63,6 +63,7 @@
               <includedLicenses>
                 <includedLicense>Apache-2.0</includedLicense>
                 <includedLicense>BSD-2-Clause</includedLicense>
+                <includedLicense>BSD-3-Clause</includedLicense>
                 <includedLicense>MIT</includedLicense>
                 <includedLicense>CC0-1.0</includedLicense>
                 <includedLicense>MPL 2.0</includedLicense>

@@ -55,6 +55,7 @@ import io.splashdam.shaded.kafka.common.message.SyncGroupRequestData;
 import io.splashdam.shaded.kafka.common.message.TxnOffsetCommitRequestData;
 import io.splashdam.shaded.kafka.common.message.UpdateFeaturesRequestData;
 import io.splashdam.shaded.kafka.common.message.WriteTxnMarkersRequestData;
+import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
 import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
 import io.splashdam.wire.ApiVersionsResponse;
 import io.splashdam.wire.DecodedRequest;
@@ -180,6 +181,12 @@ public final class ApiRouter implements FrameHandler {
                 reportErrors(timedRequest, header, response);
             });
         }
+    }
+
+    /** Initializes the schemas of all messages, which the first response does otherwise. */
+    @SuppressWarnings("ReturnValueIgnored")
+    public static void preload() {
+        ApiKeys.values();
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.splashdam.server;
 
+import io.splashdam.api.ApiRouter;
 import io.splashdam.net.SocketListener;
-import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.LoggerFactory;
 
 /**
  * Initializes SLF4J, Netty and the schemas of Kafka's messages on another thread, while a program reads its command line and
@@ -22,7 +21,7 @@ public final class Preloading {
 
     private static void load() {
         SocketListener.preload();
-        LoggerFactory.getLogger(Preloading.class).debug("Loaded the schemas of {} APIs", ApiKeys.values().length);
+        ApiRouter.preload();
     }
 
     /**
