@@ -128,16 +128,20 @@ final class CompactCommand implements Callable<Integer> {
         table.row(
                 f.updates(),
                 f.keys(),
-                f.bytesBefore() / 1e6,
-                f.bytesAfter() / 1e6,
-                f.seconds(),
-                f.cleanerCpuS(),
-                f.mbPerS(),
+                rounded(f.bytesBefore() / 1e6),
+                rounded(f.bytesAfter() / 1e6),
+                rounded(f.seconds()),
+                rounded(f.cleanerCpuS()),
+                rounded(f.mbPerS()),
                 f.p50BeforeUs(),
                 f.p99BeforeUs(),
                 f.p50DuringUs(),
                 f.p99DuringUs(),
                 f.maxDuringUs());
         table.print(terminal.out());
+    }
+
+    private static double rounded(double value) {
+        return Math.round(value * 10) / 10.0;
     }
 }

@@ -60,7 +60,7 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--quick",
-            description = "Use fewer workloads, shorter turns and half the warm-up: about 5 minutes instead of 20.")
+            description = "Use fewer workloads, shorter turns and half the warm-up: about 7 minutes on two cores.")
     private boolean isQuick;
 
     @Option(

@@ -87,7 +87,14 @@ final class RestartCommand implements Callable<Integer> {
             return;
         }
         var table = new Table("KEYS", "REPLAYED", "BROKER MS", "RUNNING MS", "FIRST RESULT MS", "ALL MS", "RSS MB");
-        table.row(f.keys(), f.replayed(), f.brokerMs(), f.runningMs(), f.firstMs(), f.allMs(), f.rssMb());
+        table.row(
+                f.keys(),
+                f.replayed(),
+                Math.round(f.brokerMs()),
+                Math.round(f.runningMs()),
+                Math.round(f.firstMs()),
+                Math.round(f.allMs()),
+                Math.round(f.rssMb()));
         table.print(terminal.out());
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -130,14 +131,14 @@ final class StreamsLoadCommand implements Callable<Integer> {
                             f.guarantee(),
                             f.commitMs(),
                             f.records(),
-                            f.recordsPerS(),
-                            f.cpuSPerMillion(),
-                            f.coldRecordsPerS(),
-                            f.coldCpuSPerMillion(),
-                            f.rssMb(),
+                            Math.round(f.recordsPerS()),
+                            String.format(Locale.ROOT, "%.2f", f.cpuSPerMillion()),
+                            Math.round(f.coldRecordsPerS()),
+                            String.format(Locale.ROOT, "%.2f", f.coldCpuSPerMillion()),
+                            Math.round(f.rssMb()),
                             f.p50Us(),
                             f.p99Us(),
-                            f.handLoopPerS());
+                            Math.round(f.handLoopPerS()));
                 }
             }
         } catch (LoadFailure | UncheckedIOException e) {
