@@ -14,6 +14,7 @@ import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
 import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.jars.FetchOptions;
+import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.topology.ApplicationOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -174,10 +176,11 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the command line without the credentials of a repository. */
+    /** Returns the command line without secret settings and without the credentials of a repository. */
     private String commandLine() {
-        String arguments =
-                String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
+        String arguments = spec.root().commandLine().getParseResult().originalArgs().stream()
+                .map(ShownSettings::ofWord)
+                .collect(Collectors.joining(" "));
         return "bin/splashdam perf " + arguments.replaceAll("//[^/ ]*@", "//");
     }
 }

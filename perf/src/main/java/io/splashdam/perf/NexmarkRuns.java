@@ -6,6 +6,7 @@ import io.splashdam.cli.shell.StopSignal;
 import io.splashdam.cli.shell.Table;
 import io.splashdam.cli.shell.Terminal;
 import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.nexmark.NexmarkJob;
 import io.splashdam.perf.topology.RunFigures;
 import io.splashdam.perf.topology.TopicAccess;
@@ -44,8 +45,12 @@ final class NexmarkRuns {
         this.isJson = isJson;
     }
 
-    /** Describes a library. Each query gets a new host. */
-    record Library(String name, Map<String, String> settings, Hosts hosts) {}
+    /** Describes a library. Each query gets a new host. The settings are only printed. */
+    record Library(String name, Map<String, String> settings, Hosts hosts) {
+        Library {
+            settings = ShownSettings.of(settings);
+        }
+    }
 
     /** Creates hosts. */
     interface Hosts {

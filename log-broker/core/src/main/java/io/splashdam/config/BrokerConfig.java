@@ -165,11 +165,11 @@ public final class BrokerConfig {
 
     private static void checkForeign(String key, String value) {
         if (!KafkaKeys.isKnown(key)) {
-            throw new ConfigException(key, KafkaKeys.isSecret(key) ? Secret.HIDDEN : value, unknown(key));
+            throw new ConfigException(key, Secret.shown(key, value), unknown(key));
         }
         String refusal = KafkaKeys.refusal(key, value);
         if (refusal != null) {
-            throw new ConfigException(key, KafkaKeys.isSecret(key) ? "[hidden]" : value, refusal);
+            throw new ConfigException(key, Secret.shown(key, value), refusal);
         }
     }
 

@@ -98,7 +98,7 @@ final class DynamicSettings {
     }
 
     private static Setting required(String name, @Nullable String value) {
-        String shown = value == null ? "" : KafkaKeys.isSecret(name) ? "[hidden]" : value;
+        String shown = value == null ? "" : Secret.shown(name, value);
         Setting setting = BrokerSettings.find(name);
         if (setting != null && contains(setting)) {
             return setting;

@@ -154,16 +154,6 @@ final class KafkaKeys {
         return rule == null || rule.isAccepted().test(value.strip()) ? null : rule.remedy();
     }
 
-    /** Returns whether the value is a secret, which must not appear in messages. */
-    static boolean isSecret(String key) {
-        // The value of a misspelled or unsupported security setting may be a secret too.
-        return key.matches("(.*\\.)?(ssl|sasl)\\..*")
-                || key.contains("pass")
-                || key.contains("secret")
-                || key.contains("jaas")
-                || key.endsWith(".key");
-    }
-
     /** Returns the rejected settings with their remedies, in the order of the rules. */
     static Map<String, String> refusals() {
         Map<String, String> refusals = new LinkedHashMap<>();

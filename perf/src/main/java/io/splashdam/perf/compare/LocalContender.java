@@ -5,6 +5,7 @@ import io.splashdam.perf.cluster.Product;
 import io.splashdam.perf.cluster.SplashdamProduct;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Report.Program;
+import io.splashdam.perf.measure.ShownSettings;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class LocalContender implements Contender {
 
     @Override
     public Program program() {
-        return new Program(product.name(), command, product.settings(nodes));
+        return new Program(product.name(), command, ShownSettings.of(product.settings(nodes)));
     }
 
     @Override
@@ -53,14 +54,14 @@ public final class LocalContender implements Contender {
         }
     }
 
-    /** Shortens each path to its last name, because reports are passed on. */
+    /** Shortens each path to its last name and hides secrets, because reports are passed on. */
     static String withoutLocalPaths(List<String> words) {
         List<String> shown = new ArrayList<>();
         for (String word : words) {
             if (!shown.isEmpty() && shown.get(shown.size() - 1).equals("-cp")) {
                 shown.add("<" + word.split(File.pathSeparator, -1).length + " jars>");
             } else if (!word.startsWith("-Dsplashdam.started")) {
-                shown.add(word.replaceFirst("(^|=)/.*/", "$1…/"));
+                shown.add(ShownSettings.ofWord(word).replaceFirst("(^|=)/.*/", "$1…/"));
             }
         }
         return String.join(" ", shown);

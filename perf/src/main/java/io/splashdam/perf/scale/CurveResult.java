@@ -1,6 +1,7 @@
 package io.splashdam.perf.scale;
 
 import io.splashdam.cli.shell.Json;
+import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.plot.LineChart;
 import io.splashdam.perf.plot.Numbers;
 import io.splashdam.perf.plot.Picture;
@@ -71,7 +72,7 @@ public record CurveResult(ScalePlan plan, List<Point> points) {
     }
 
     private static String describe(String mainKey, String byDefault, Map<String, String> given) {
-        Map<String, String> settings = new TreeMap<>(given);
+        Map<String, String> settings = new TreeMap<>(ShownSettings.of(given));
         settings.putIfAbsent(mainKey, byDefault);
         return settings.entrySet().stream().map(Object::toString).collect(Collectors.joining(", "))
                 + ", otherwise the defaults";

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Measures the points of a curve with {@link TopologyProgram}. The state grows within one process. Each depth gets a
+ * Measures the points of a curve with {@link CurveProgram}. The state grows within one process. Each depth gets a
  * new process, because the JIT compiler adapts the engine to the topologies that it has seen.
  */
 final class TopologyCurve {
@@ -36,7 +36,7 @@ final class TopologyCurve {
             throws IOException, LoadFailure, InterruptedException {
         Path directory = workspace.newDirectory(plan.curve().toString());
         Process process = workspace.start(JavaProgram.command(
-                TopologyProgram.class,
+                CurveProgram.class,
                 directory,
                 List.of("-Xmx" + HEAP_MB + "m"),
                 JSON.writeValueAsString(plan),

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   Curve ─► BrokerCurve ─► a broker process, kafka.scale ───────────────────────┐
- *        └─► TopologyCurve ─► TopologyProgram processes, with an embedded broker ┴─► Point ─► CurveResult (JSON, SVG)
+ *        └─► TopologyCurve ─► CurveProgram processes, with an embedded broker ───┴─► Point ─► CurveResult (JSON, SVG)
  * </pre>
  *
  * The command's thread owns everything.

@@ -1,6 +1,7 @@
 package io.splashdam.perf.topology;
 
 import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.perf.measure.ShownSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class ApplicationOptions {
 
     /** Returns the settings for one library as text for people. */
     public String describe(boolean isKafkaStreams) {
-        return settings(isKafkaStreams).entrySet().stream()
+        return ShownSettings.of(settings(isKafkaStreams)).entrySet().stream()
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
     }

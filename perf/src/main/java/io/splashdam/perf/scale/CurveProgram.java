@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Measures points of a topology in this process, and prints each as a line of JSON. */
-final class TopologyProgram {
+final class CurveProgram {
     private static final double PACED_RECORDS_PER_S = 2_000;
 
     /** The rate that is assumed for the first step. Each further step is sized by the rate of the previous one. */
@@ -18,7 +18,7 @@ final class TopologyProgram {
 
     private static final int WARM_UP_STEPS = 3;
 
-    private TopologyProgram() {}
+    private CurveProgram() {}
 
     /** The arguments are a {@link ScalePlan} as JSON, and an empty directory. */
     public static void main(String[] args) throws IOException, LoadFailure, InterruptedException {
