@@ -26,6 +26,7 @@ class InstallationTest {
         assertThat(Installation.ROOT.resolve("README.md")).isRegularFile();
         assertThat(Installation.ROOT.resolve("docs/configuration.md")).isRegularFile();
         assertThat(Installation.ROOT.resolve("docs/install.md")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("docs/performance/report.html")).isRegularFile();
         assertThat(Installation.ROOT.resolve("systemd/splashdam.service")).isRegularFile();
         assertThat(Installation.ROOT.resolve("container/healthcheck")).isExecutable();
     }
