@@ -14,24 +14,27 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The process is killed while it counts; what is counted afterwards is every word, once. The short one is {@code KilledChainTest}. */
 class KilledAppTest {
     @TempDir
     Path temp;
 
-    @Test
+    /** The second and third thread are workers. Repeat with {@code -Dkill.seed=N}. */
+    @ParameterizedTest(name = "{0} threads")
+    @ValueSource(ints = {1, 3})
     @Tag("soak")
-    void everyWordIsCountedOnceAfterManyKills() throws Exception {
-        killAndCount(60, System.nanoTime());
+    void everyWordIsCountedOnceAfterManyKills(int threads) throws Exception {
+        killAndCount(60, threads, Long.getLong("kill.seed", System.nanoTime()));
     }
 
-    private void killAndCount(int rounds, long seed) throws Exception {
+    private void killAndCount(int rounds, int threads, long seed) throws Exception {
         Random random = new Random(seed);
         for (int round = 0; round < rounds; round++) {
-            Process child = start(random.nextLong());
+            Process child = start(threads, random.nextLong());
             try {
                 boolean isRunning = child.inputReader(StandardCharsets.UTF_8).readLine() != null;
                 assertThat(isRunning)
@@ -48,7 +51,7 @@ class KilledAppTest {
         check("seed " + seed);
     }
 
-    private Process start(long seed) throws IOException {
+    private Process start(int threads, long seed) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
@@ -57,7 +60,8 @@ class KilledAppTest {
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         Child.class.getName(),
                         temp.toString(),
-                        Long.toString(seed))
+                        Long.toString(seed),
+                        Integer.toString(threads))
                 .redirectError(new File(temp.toFile(), "child.err"))
                 .start();
     }
@@ -96,7 +100,8 @@ class KilledAppTest {
             Splashdam splashdam = Splashdam.open(temp.resolve("data"));
             splashdam.client().createTopicIfAbsent("lines", 3, Map.of());
             splashdam.client().createTopicIfAbsent("counted", 2, Map.of());
-            StreamsApp app = new StreamsApp(WordCountAppTest.wordCount(), config(temp), Embedded.on(splashdam));
+            AppConfig config = config(temp).withThreads(Integer.parseInt(args[2]));
+            StreamsApp app = new StreamsApp(WordCountAppTest.wordCount(), config, Embedded.on(splashdam));
             app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
             app.start();
             System.out.println("started");

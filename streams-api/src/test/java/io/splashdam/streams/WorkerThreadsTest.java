@@ -46,7 +46,7 @@ class WorkerThreadsTest {
     @TempDir
     Path temp;
 
-    private final Splashdam splashdam = Splashdam.inMemory();
+    private Splashdam splashdam = Splashdam.inMemory();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     @BeforeEach
@@ -136,6 +136,31 @@ class WorkerThreadsTest {
                 splashdam.client().groupOffsets().committed("workers").join();
         assertThat(committed.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
         assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
+    }
+
+    @Test
+    void resultsThatArePendingAtCloseMayExceedOneTransaction() {
+        splashdam.close();
+        splashdam = Splashdam.inMemory(Map.of("uncommitted.max.bytes", "1000000"));
+        createTopics();
+        write(10_000);
+        AtomicInteger seen = new AtomicInteger();
+        CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
+        Function<String, List<String>> mapper = value -> {
+            seen.incrementAndGet();
+            isClosing.join();
+            return Collections.nCopies(4, value);
+        };
+        StreamsApp app = start(mapper, (key, value) -> {}, config().withMaxCacheBytes(0));
+        try (app) {
+            soon().until(() -> seen.get() > 0);
+            app.close(Duration.ZERO);
+            isClosing.complete(true);
+            soon().until(() -> app.state().hasEnded());
+        }
+
+        assertThat(app.failure()).isNull();
+        assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(4L * seen.get());
     }
 
     @Test

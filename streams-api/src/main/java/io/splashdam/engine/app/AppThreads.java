@@ -265,6 +265,14 @@ public final class AppThreads {
         // A commit contains the buffered output and the flushed cache entries. Each entry is written at most twice, to
         // the changelog and to the output.
         long maxShareBytes = logClient.maxTransactionBytes() / 4;
+        if (config.maxCacheBytes() / threadCount > maxShareBytes) {
+            log.warn(
+                    "{}: of statestore.cache.max.bytes={}, a thread can use only {} bytes, because its changes must fit"
+                            + " into one transaction. Set the broker's uncommitted.max.bytes to four times the cache of a thread",
+                    config.applicationId(),
+                    config.maxCacheBytes(),
+                    maxShareBytes);
+        }
         return new EngineConfig(
                 config.applicationId(),
                 taskGroup,

@@ -171,12 +171,18 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Delivers all batches like {@link #deliverOldest}.
+     * Delivers all batches like {@link #deliverOldest}. Commits whenever the engine {@linkplain #isFull is full}, because
+     * their results together may exceed the size of a transaction.
      *
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public void deliverAll() {
-        taskRunner.deliverAll();
+        while (hasUndelivered()) {
+            deliverOldest();
+            if (isFull()) {
+                commit();
+            }
+        }
     }
 
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
@@ -287,6 +293,10 @@ public final class Engine implements AutoCloseable {
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public void process(SourceBatch batch) {
+        if (hasUndelivered() && !taskRunner.isForWorkers(batch.partition())) {
+            // Downstream tasks receive their records in the same order as without workers.
+            deliverAll();
+        }
         taskRunner.process(batch);
     }
 

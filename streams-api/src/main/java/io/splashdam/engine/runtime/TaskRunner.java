@@ -309,9 +309,16 @@ final class TaskRunner {
         return nextOffsets;
     }
 
+    /** Returns true if {@link #process} passes the records of this partition to workers. */
+    boolean isForWorkers(TopicPartition partition) {
+        Reader reader = readers.get(partition);
+        return workers != null && reader != null && workers.runs(reader.task());
+    }
+
     /**
      * Processes records of a partition. If their task reads several partitions, records are ordered by timestamp, and
-     * some of them may be held until {@link #processWaiting} is called.
+     * some of them may be held until {@link #processWaiting} is called. Unless the partition is {@linkplain
+     * #isForWorkers for workers}, all earlier batches must have been delivered.
      *
      * @throws ProcessingFailure if the user's code throws an exception
      */
@@ -324,8 +331,6 @@ final class TaskRunner {
             }
             return;
         }
-        // Downstream tasks receive their records in the same order as without workers.
-        deliverAll();
         InputOrder order = reader == null ? null : orders.get(reader.task().id());
         if (reader != null) {
             extractTimes(reader, batch);
@@ -341,13 +346,6 @@ final class TaskRunner {
     /** Returns true if batches have been passed to workers, and do not count as processed yet. */
     boolean hasUndelivered() {
         return workers != null && workers.hasPending();
-    }
-
-    /** Completes the processing of all batches that have been passed to workers. */
-    void deliverAll() {
-        while (hasUndelivered()) {
-            deliverOldest();
-        }
     }
 
     /** Completes the processing of the oldest batch that has been passed to workers. */
