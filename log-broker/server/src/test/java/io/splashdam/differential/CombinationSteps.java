@@ -13,6 +13,9 @@ final class CombinationSteps {
     static final long SEED = Long.getLong("combinations.seed", 1);
     private static final int COUNT = Integer.getInteger("combinations.count", 60);
 
+    private static final int ROUNDS_PER_MEMBER = 10;
+    private static final int REBALANCE_TIMEOUT_MS = 2_000;
+
     /** APIs that the broker handles itself. */
     private static final List<ApiMessageType> RECORDS = List.of(
             ApiMessageType.METADATA,
@@ -88,12 +91,12 @@ final class CombinationSteps {
 
     private static void joinStatically(Script script) {
         script.ask(
-                        "join before the random requests",
+                        "join of a stable member",
                         5,
-                        side -> GroupSteps.joining("rg", "", 300_000).setGroupInstanceId("i"),
+                        side -> GroupSteps.joining("rg", "", 300_000).setGroupInstanceId("i").setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS),
                         GroupSteps::learnMember)
                 .ask(
-                        "sync before the random requests",
+                        "sync of a stable member",
                         5,
                         side -> GroupSteps.syncing(side, 0).setGroupId("rg").setGroupInstanceId("i"));
     }
@@ -113,7 +116,14 @@ final class CombinationSteps {
                 script.ask("random " + api.name + " " + i, version, side -> RandomRequest.of(api, version, seed, side));
                 if (apis == TRANSACTIONS) {
                     script.notEnding("rt", "ru");
+                } else if (apis == MEMBERS) {
+                    // The brokers get a request at different times, between which a timeout might expire.
+                    script.notRebalancing();
                 }
+            }
+            if (apis == MEMBERS && i % ROUNDS_PER_MEMBER == 0) {
+                // Random members do not send SyncGroup, so their groups are soon empty again.
+                joinStatically(script);
             }
         }
     }

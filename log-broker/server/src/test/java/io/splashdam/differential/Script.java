@@ -141,6 +141,12 @@ final class Script {
         return this;
     }
 
+    /** Waits until the timeouts of all rebalances of classic groups have passed. */
+    Script notRebalancing() {
+        steps.add(new Step("until not rebalancing", 4, Side::awaitRebalances, (side, answer) -> {}));
+        return this;
+    }
+
     /** Waits until a group has no pending offsets. */
     Script offsetsSettled(String group) {
         steps.add(new Step("until settled: " + group, 8, side -> side.awaitStableOffsets(group), (side, answer) -> {}));

@@ -1,5 +1,7 @@
 package io.splashdam.differential;
 
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
 import io.splashdam.server.RawClient;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -284,6 +286,16 @@ final class Side implements AutoCloseable {
                                 .partitions()
                                 .stream()
                                 .allMatch(each -> each.errorCode() == 0));
+        return request;
+    }
+
+    /** Waits until no classic group is rebalancing. Returns the request that shows it. */
+    ListGroupsRequestData awaitRebalances() {
+        var request = new ListGroupsRequestData().setStatesFilter(List.of("PreparingRebalance", "CompletingRebalance"));
+        Awaitility.await("the end of all rebalances")
+                .pollDelay(Duration.ZERO)
+                .atMost(PATIENCE)
+                .until(() -> client.ask(request, 4, ListGroupsResponseData.class).groups().isEmpty());
         return request;
     }
 
