@@ -11,7 +11,7 @@ public final class ByteSink {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     /** Longer text is cheaper to copy twice than to look at character by character (ByteSinkBenchmark). */
-    private static final int MAX_STEPPED_CHARACTERS = 24;
+    private static final int MAX_STEPPED_CHARACTERS = 12;
 
     private byte[] bytes;
     private int size;
