@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.engine.serde.ConfiguredSerde;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
+import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
@@ -25,12 +26,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.core.ConditionFactory;
@@ -132,17 +136,13 @@ class WorkerThreadsTest {
             assertThat(app.failure()).isNull();
         }
 
-        Map<TopicPartition, Long> committed =
-                splashdam.client().groupOffsets().committed("workers").join();
-        assertThat(committed.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
+        assertThat(committedInputs()).isEqualTo(seen.get());
         assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
     }
 
     @Test
     void resultsThatArePendingAtCloseMayExceedOneTransaction() {
-        splashdam.close();
-        splashdam = Splashdam.inMemory(Map.of("uncommitted.max.bytes", "1000000"));
-        createTopics();
+        useSmallTransactions();
         write(10_000);
         AtomicInteger seen = new AtomicInteger();
         CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
@@ -154,6 +154,10 @@ class WorkerThreadsTest {
         StreamsApp app = start(mapper, (key, value) -> {}, config().withMaxCacheBytes(0));
         try (app) {
             soon().until(() -> seen.get() > 0);
+            // The stream thread answers a query only between two polls, or while it waits for a worker.
+            for (int poll = 0; poll < 30; poll++) {
+                app.<String, Long>store("counts").get("0");
+            }
             app.close(Duration.ZERO);
             isClosing.complete(true);
             soon().until(() -> app.state().hasEnded());
@@ -161,6 +165,49 @@ class WorkerThreadsTest {
 
         assertThat(app.failure()).isNull();
         assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(4L * seen.get());
+    }
+
+    @Test
+    void resultsThatWaitForAsynchronousCallsMayExceedOneTransaction() {
+        useSmallTransactions();
+        write(7_000);
+        Executor later = CompletableFuture.delayedExecutor(3, TimeUnit.MILLISECONDS, Runnable::run);
+
+        enlargeAll(
+                21_000,
+                stream -> stream.mapAsync(
+                        (key, value, context) -> CompletableFuture.supplyAsync(() -> value, later), Async.unordered()));
+    }
+
+    @Test
+    void resultsBeforeALargeBatchMayExceedOneTransaction() {
+        useSmallTransactions();
+        Lines lines = new Lines(splashdam.client());
+        for (int batch = 0; batch < 10; batch++) {
+            lines.write("numbers", 0, Collections.nCopies(1_100, "0 000").toArray(String[]::new));
+        }
+        for (int batch = 0; batch < 10; batch++) {
+            lines.write("numbers", 0, "0".repeat(batch == 7 ? 900_000 : 1_000_000));
+        }
+
+        enlargeAll(11_010, stream -> stream);
+    }
+
+    /** Runs a topology that writes each short value thirty times as long, until this number of inputs is committed. */
+    private void enlargeAll(long inputs, UnaryOperator<KStream<String, String>> downstream) {
+        StreamsBuilder builder = new StreamsBuilder();
+        downstream
+                .apply(builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                        .filter((key, value) -> value.length() < 100)
+                        .selectKey((key, value) -> "key")
+                        .repartition(Repartitioned.with(Serdes.String(), Serdes.String())))
+                .mapValues(value -> value.repeat(30))
+                .to("counted", Produced.with(Serdes.String(), Serdes.String()));
+        try (var app = new StreamsApp(builder.build(), config().withMaxCacheBytes(0), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> app.failure() != null || committedInputs() == inputs);
+            assertThat(app.failure()).isNull();
+        }
     }
 
     @Test
@@ -234,6 +281,18 @@ class WorkerThreadsTest {
             assertThat(app.failure()).isNull();
         }
         assertThat(threads).extracting(Thread::getName).containsExactly("workers-StreamThread-1");
+    }
+
+    private void useSmallTransactions() {
+        splashdam.close();
+        splashdam = Splashdam.inMemory(Map.of("uncommitted.max.bytes", "1000000"));
+        createTopics();
+    }
+
+    private long committedInputs() {
+        return splashdam.client().groupOffsets().committed("workers").join().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     private AppConfig config() {

@@ -47,6 +47,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,6 +73,7 @@ public final class AppThreads {
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
     // One element for each thread, in the same order.
     private final List<ThreadShare> shares = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isCacheLimitLogged = new AtomicBoolean();
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable Members members;
     private @Nullable TopicWatch topicWatch;
@@ -265,7 +267,7 @@ public final class AppThreads {
         // A commit contains the buffered output and the flushed cache entries. Each entry is written at most twice, to
         // the changelog and to the output.
         long maxShareBytes = logClient.maxTransactionBytes() / 4;
-        if (config.maxCacheBytes() / threadCount > maxShareBytes) {
+        if (config.maxCacheBytes() / threadCount > maxShareBytes && !isCacheLimitLogged.getAndSet(true)) {
             log.warn(
                     "{}: of statestore.cache.max.bytes={}, a thread can use only {} bytes, because its changes must fit"
                             + " into one transaction. Set the broker's uncommitted.max.bytes to four times the cache of a thread",

@@ -179,10 +179,19 @@ public final class Engine implements AutoCloseable {
     public void deliverAll() {
         while (hasUndelivered()) {
             deliverOldest();
-            if (isFull()) {
-                commit();
-            }
+            commitIfFull();
         }
+    }
+
+    private void commitIfFull() {
+        if (isFull() || isSaturated()) {
+            commit();
+        }
+    }
+
+    /** Returns true if a task holds so many asynchronous calls that it should receive no more records. */
+    boolean isSaturated() {
+        return !taskRunner.deferred().saturated().isEmpty();
     }
 
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
@@ -298,6 +307,10 @@ public final class Engine implements AutoCloseable {
             deliverAll();
         }
         taskRunner.process(batch);
+        while (taskRunner.areWorkersFull()) {
+            commitIfFull();
+            deliverOldest();
+        }
     }
 
     /**

@@ -293,7 +293,8 @@ public final class StreamThread {
                     ? times.waitMs(nowMs, engine.isCommitting() || engine.hasPendingAsyncCalls())
                     : IDLE_POLL_MS;
             waitMs = Math.min(waitMs, engine.asyncDueInMs());
-            boolean isNextKnown = engine.hasUndelivered() || engine.hasWaiting() && source.isCaughtUp();
+            boolean mayDeliver = engine.hasUndelivered() && !isWaitingForAsyncCalls && !engine.isSaturated();
+            boolean isNextKnown = mayDeliver || engine.hasWaiting() && source.isCaughtUp();
             SourceBatch batch = source.poll(isNextKnown ? 0 : Math.min(waitMs, IDLE_POLL_MS));
             int records = batch == null ? 0 : batch.records().count();
             metrics.polled(records);
@@ -301,7 +302,7 @@ public final class StreamThread {
                 engine.process(batch);
                 engine.processReady();
                 metrics.processed(records);
-            } else if (engine.hasUndelivered()) {
+            } else if (mayDeliver) {
                 engine.deliverOldest();
             } else if (engine.hasWaiting() && source.isCaughtUp()) {
                 engine.processWaiting();

@@ -326,9 +326,6 @@ final class TaskRunner {
         Reader reader = readers.get(batch.partition());
         if (reader != null && workers != null && workers.runs(reader.task())) {
             workers.submit(reader.task(), reader.topic(), batch);
-            while (workers.isFull()) {
-                deliverOldest();
-            }
             return;
         }
         InputOrder order = reader == null ? null : orders.get(reader.task().id());
@@ -346,6 +343,11 @@ final class TaskRunner {
     /** Returns true if batches have been passed to workers, and do not count as processed yet. */
     boolean hasUndelivered() {
         return workers != null && workers.hasPending();
+    }
+
+    /** Returns true if a batch must be delivered before the next one is passed to workers. */
+    boolean areWorkersFull() {
+        return workers != null && workers.isFull();
     }
 
     /** Completes the processing of the oldest batch that has been passed to workers. */
