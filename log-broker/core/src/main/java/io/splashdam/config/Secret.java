@@ -14,6 +14,8 @@ public record Secret(String value) {
                 || name.contains("pass")
                 || name.contains("secret")
                 || name.contains("jaas")
+                || name.endsWith("user.info")
+                || name.endsWith(".token")
                 || name.endsWith(".key");
         return isSecret ? HIDDEN : value;
     }

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** Runs the nodes of one product on this machine. Closing it kills them and deletes their data. Owned by one thread. */
 public final class LocalCluster implements AutoCloseable {
@@ -172,8 +173,11 @@ public final class LocalCluster implements AutoCloseable {
                     .split("\0", 0));
         } catch (IOException e) {
             return ProcessHandle.of(pids().get(0))
-                    .flatMap(process -> process.info().commandLine())
-                    .map(line -> List.of(line.split(" ", 0)))
+                    .map(ProcessHandle::info)
+                    .map(info -> Stream.concat(
+                                    info.command().stream(),
+                                    info.arguments().stream().flatMap(Stream::of))
+                            .toList())
                     .orElse(List.of());
         }
     }

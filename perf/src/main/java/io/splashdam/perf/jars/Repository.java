@@ -30,6 +30,12 @@ final class Repository {
      * @param credentials {@code USER:PASSWORD}; null for those in the URL, if it has any
      */
     static Repository at(String url, @Nullable String credentials) {
+        if (url.matches("https?://[^/]*/.*@.*")) {
+            // The URL is not shown, because the end of its credentials is unknown.
+            throw CommandFailure.usage(
+                    "the URL of the repository has a '/' before an '@'",
+                    "write '/' in a password as %2F, and '@' as %40");
+        }
         String withoutUser = url.replaceFirst("//[^/]*@", "//").replaceAll("/+$", "");
         try {
             if (url.matches("(https?|file):/.*")) {

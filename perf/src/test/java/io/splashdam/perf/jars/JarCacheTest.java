@@ -53,6 +53,13 @@ class JarCacheTest {
     }
 
     @Test
+    void passwordWithASlashIsRejectedAndNotShown() {
+        assertThatThrownBy(() -> Repository.at("https://me:sec/ret@example.com/maven", null))
+                .hasMessageContaining("'/' before an '@'")
+                .hasMessageNotContaining("sec/");
+    }
+
+    @Test
     void jarIsDownloadedOnlyOnce() {
         fetchFrom(Repository.at(url("/maven/"), null));
 

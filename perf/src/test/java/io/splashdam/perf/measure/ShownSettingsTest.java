@@ -13,6 +13,8 @@ class ShownSettingsTest {
         "ssl.key.password=a=b, ssl.key.password=[hidden]",
         "--set=sasl.jaas.config=Login required password=a;, --set=sasl.jaas.config=[hidden]",
         "-Dhttps.proxyPassword=a, -Dhttps.proxyPassword=[hidden]",
+        "basic.auth.user.info=a:b, basic.auth.user.info=[hidden]",
+        "bearer.auth.token=a, bearer.auth.token=[hidden]",
         "durability=os, durability=os",
         "--report=passwords.html, --report=passwords.html",
         "--quick, --quick"
