@@ -62,7 +62,7 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--quick",
-            description = "Use fewer workloads, shorter turns and half the warm-up: about 7 minutes on two cores.")
+            description = "Use fewer workloads, shorter turns and half the warm-up: 5 to 7 minutes on two cores.")
     private boolean isQuick;
 
     @Option(

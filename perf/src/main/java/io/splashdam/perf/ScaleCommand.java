@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         description = "Measure how cost grows with partitions, connections, record size, state and topology depth.",
         footerHeading = "%n",
         footer = {
-            "All curves take 10 to 15 minutes on two cores, and up to 6 GB of temporary data.",
+            "All curves take about 10 minutes on two cores, and up to 6 GB of temporary data.",
             "",
             "Examples:",
             "  splashdam perf scale --results results",

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Hashes and compares keys that are slices of arrays. Thread-safe.
  *
  * <p>Keys of up to 16 bytes are read as two masked numbers, without a loop whose end the processor would have to
- * predict (KeyBytesBenchmark). See "Embedded topologies" in docs/performance-notes.md.
+ * predict (KeyBytesBenchmark).
  */
 final class KeyBytes {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

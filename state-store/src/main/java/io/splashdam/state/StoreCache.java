@@ -142,8 +142,8 @@ final class StoreCache {
 
     /**
      * Reads the fields, keys and values of some slots, so that they are in the processor's cache when they are used.
-     * The reads of each loop are independent of each other, so the processor waits for many of them at the same time.
-     * See "Embedded topologies" in docs/performance-notes.md.
+     * The reads of each loop are independent of each other, so the processor waits for many of them at the same time
+     * (StoreCountBenchmark).
      */
     private void readAhead(int[] of, int from, int end) {
         if (used == 0) {

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * Recognizes the records of an ordinary, valid batch in one pass that keeps its state in local variables. It never
  * rejects a batch: {@link BatchCheck} reads everything else with a {@link RecordCursor}, which also finds the reason.
- * See "Validation" in docs/performance-notes.md.
+ * RecordScanBenchmark compares the two.
  *
  * <p>Not thread-safe.
  */

@@ -93,7 +93,9 @@ final class CombinationSteps {
         script.ask(
                         "join of a stable member",
                         5,
-                        side -> GroupSteps.joining("rg", "", 300_000).setGroupInstanceId("i").setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS),
+                        side -> GroupSteps.joining("rg", "", 300_000)
+                                .setGroupInstanceId("i")
+                                .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS),
                         GroupSteps::learnMember)
                 .ask(
                         "sync of a stable member",

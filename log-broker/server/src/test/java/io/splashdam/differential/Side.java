@@ -1,7 +1,5 @@
 package io.splashdam.differential;
 
-import org.apache.kafka.common.message.ListGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsRequestData;
 import io.splashdam.server.RawClient;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -23,6 +21,8 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -295,7 +295,9 @@ final class Side implements AutoCloseable {
         Awaitility.await("the end of all rebalances")
                 .pollDelay(Duration.ZERO)
                 .atMost(PATIENCE)
-                .until(() -> client.ask(request, 4, ListGroupsResponseData.class).groups().isEmpty());
+                .until(() -> client.ask(request, 4, ListGroupsResponseData.class)
+                        .groups()
+                        .isEmpty());
         return request;
     }
 

@@ -41,8 +41,7 @@ public final class LastCounts {
         if (size * 4 > entries.length) {
             grow();
         }
-        // The processor waits for many of these reads at a time. See "Embedded topologies" in
-        // docs/performance-notes.md.
+        // The processor waits for many of these reads at a time, as in StoreCountBenchmark.
         long read = 0;
         for (int i = 0; i < addedLength; i += 2) {
             read += entries[firstIndexOf(added[i])];

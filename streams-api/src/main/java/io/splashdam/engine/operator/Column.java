@@ -21,7 +21,7 @@ public final class Column {
 
     /**
      * After so many rows, the array of objects is replaced instead of being emptied. Garbage collectors have to track
-     * references from an old array to new objects; see "Embedded topologies" in docs/performance-notes.md.
+     * references from an old array to new objects (ColumnBenchmark).
      */
     private static final int MIN_RENEWED_ROWS = 512;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repartitions a whole batch for a {@link LocalExchange}, one column after the other. Several short loops are faster
- * than one long one; see "Embedded topologies" in docs/performance-notes.md.
+ * than one long one (ColumnExchangeBenchmark).
  *
  * <p>Owned by the task's thread.
  */
