@@ -33,7 +33,7 @@ final class Repository {
         if (url.matches("https?://[^/]*/.*@.*")) {
             // The URL is not shown, because the end of its credentials is unknown.
             throw CommandFailure.usage(
-                    "the URL of the repository has a '/' before an '@'",
+                    "the URL in --repository or in Maven's mirror has a '/' before an '@'",
                     "write '/' in a password as %2F, and '@' as %40");
         }
         String withoutUser = url.replaceFirst("//[^/]*@", "//").replaceAll("/+$", "");
