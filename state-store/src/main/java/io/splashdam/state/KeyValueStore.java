@@ -499,6 +499,11 @@ public final class KeyValueStore {
         return cache.dirtySlot(index);
     }
 
+    /** Lets the processor fetch the next entries while the caller goes through {@code count} slots in order. */
+    public void prefetch(int[] slots, int index, int count) {
+        cache.prefetch(slots, index, count);
+    }
+
     /**
      * Deletes all entries with smaller keys with the next write. They are deleted in the backend only, without
      * changelog records.

@@ -384,10 +384,14 @@ final class StoreCache {
 
     /** Returns a dirty slot. Callers go through them in order, so the next ones are read ahead. */
     int dirtySlot(int index) {
-        if (index % READ_AHEAD_ENTRIES == 0) {
-            readAhead(dirty, index, Math.min(dirtyCount, index + READ_AHEAD_ENTRIES));
-        }
+        prefetch(dirty, index, dirtyCount);
         return dirty[index];
+    }
+
+    void prefetch(int[] of, int index, int count) {
+        if (index % READ_AHEAD_ENTRIES == 0) {
+            readAhead(of, index, Math.min(count, index + READ_AHEAD_ENTRIES));
+        }
     }
 
     /**

@@ -111,6 +111,13 @@ public final class WindowStore {
         return store.slot(composed, 0, size);
     }
 
+    /** Makes the next {@link KeyValueStore#load} load a window that is likely to be used soon. Changes no result. */
+    public void readAhead(byte[] bytes, int at, int length, long startMs) {
+        // compose may replace the array, so it must be called before the array is read.
+        int size = compose(startMs / segmentMs(), bytes, at, length, startMs, 0);
+        store.slot(composed, 0, size);
+    }
+
     private int compose(long segment, byte[] bytes, int at, int length, long startMs, int number) {
         int size = PREFIX_BYTES + length + SUFFIX_BYTES;
         if (composed.length < size) {

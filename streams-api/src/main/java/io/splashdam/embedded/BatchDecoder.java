@@ -107,8 +107,8 @@ final class BatchDecoder {
                 continue;
             }
             if (isFirst) {
-                keys.borrow(record.buffer().array(), null);
-                values.borrow(record.buffer().array(), null);
+                keys.borrow(record.buffer().array());
+                values.borrow(record.buffer().array());
                 isFirst = false;
             }
             int shift = record.buffer().arrayOffset();

@@ -491,7 +491,7 @@ public class TopologyTestDriver implements Closeable {
             Engine engine = Objects.requireNonNull(readers.get(next.topic()));
             fill(batch, new TopicPartition(next.topic(), 0), next.offset(), next.record());
             engine.process(batch);
-            engine.processWaiting();
+
             engine.commit();
             refillGlobals();
         }

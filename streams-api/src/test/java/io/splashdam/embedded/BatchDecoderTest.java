@@ -58,11 +58,11 @@ class BatchDecoderTest {
         long position = -1;
         for (SourceBatch batch = decoder.next(); batch != null; batch = decoder.next()) {
             RecordBatch records = batch.records();
-            records.keys().serde(StandardCodecs.STRING);
-            records.values().serde(StandardCodecs.STRING);
+
             for (int row = 0; row < records.count(); row++) {
                 found.add((batch.baseOffset() + records.origin(row)) + ":"
-                        + records.keys().get(row) + "=" + records.values().get(row)
+                        + records.keys().field(row, StandardCodecs.STRING).get() + "="
+                        + records.values().field(row, StandardCodecs.STRING).get()
                         + records.headers(row).size());
                 assertThat(records.timestampMs(row)).isEqualTo(batch.baseOffset() + records.origin(row));
             }

@@ -3,14 +3,11 @@ package io.splashdam.engine.async;
 import io.splashdam.engine.async.CallOrder.QueuedCall;
 import io.splashdam.engine.operator.DeferringOperator;
 import io.splashdam.engine.operator.DerivedRecordNumbers;
-import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskThread;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -18,7 +15,6 @@ import io.splashdam.streams.errors.AsyncFailure;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -37,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class AsyncOperator implements DeferringOperator {
     private final String name;
     private final Output output;
-    private final TaskProgress taskProgress;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final TaskThread thread;
     private final AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper;
@@ -48,10 +43,8 @@ public final class AsyncOperator implements DeferringOperator {
     // Insertion order is also deadline order, because all attempts have the same timeout.
     private final Set<Attempt> inFlight = new LinkedHashSet<>();
     private final Queue<Call> pausing = new PriorityQueue<>(Comparator.comparingLong(call -> call.retryMs));
-    private final RecordBatch read = new RecordBatch();
-    private final RecordBatch out = new RecordBatch();
     private final ByteSink sink = new ByteSink(64);
-    private final DerivedRecordNumbers parts;
+    private final DerivedRecordNumbers parts = new DerivedRecordNumbers();
 
     private AsyncOperator(
             OperatorContext context,
@@ -60,7 +53,7 @@ public final class AsyncOperator implements DeferringOperator {
             @Nullable Serde<?> keySerde) {
         this.name = context.name();
         this.output = context.output();
-        this.taskProgress = context.progress();
+
         this.operatorFailureHandler = context.failureHandler();
         this.thread = context.thread();
         this.mapper = mapper;
@@ -68,7 +61,6 @@ public final class AsyncOperator implements DeferringOperator {
         this.keySerde = keySerde == null ? null : context.keyCodec(context.name(), keySerde);
         this.order = new CallOrder<>(config.order(), config.maxInFlight());
         this.completions = new CompletionQueue(thread);
-        this.parts = new DerivedRecordNumbers(taskProgress);
     }
 
     /**
@@ -82,23 +74,18 @@ public final class AsyncOperator implements DeferringOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            Call call = new Call(in, row, taskProgress, parts.next(in, row), operatorFailureHandler != null);
-            call.at(order.add(call, identity(in, row, call)));
-        }
+    public void process(Row in) {
+        Call call = new Call(in, parts.next(in));
+        call.at(order.add(call, identity(in, call)));
         begin();
     }
 
-    private @Nullable Object identity(RecordBatch in, int row, Call call) {
+    private @Nullable Object identity(Row in, Call call) {
         if (config.order() != Async.Order.PER_KEY || call.key == null) {
             return null;
         }
         if (keySerde != null) {
-            sink.clear();
-            in.keys().serialize(row, keySerde, sink);
-            return ByteBuffer.wrap(Arrays.copyOf(sink.array(), sink.size()));
+            return ByteBuffer.wrap(in.key().toArray(keySerde, sink));
         }
         return call.key instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : call.key;
     }
@@ -197,25 +184,10 @@ public final class AsyncOperator implements DeferringOperator {
     }
 
     private void forward(Call call) {
-        call.restoreProgress(taskProgress, read);
-        try {
-            RuntimeException failure = call.failure;
-            if (failure == null) {
-                call.fill(out, call.result);
-                taskProgress.parentRecord(new ParentRecord(call.part));
-                output.forward(out);
-                return;
-            }
-            if (operatorFailureHandler == null) {
-                throw new OperatorFailure(name, 0, failure);
-            }
-            call.fill(out, call.value);
-            taskProgress.parentRecord(call.parent);
-            operatorFailureHandler.handleFailure(name, out, 0, failure);
-        } catch (OperatorFailure e) {
-            throw call.offset < 0 ? e : e.of(call.topic, call.partition, call.offset);
-        } finally {
-            taskProgress.currentBatch(null);
+        if (call.failure == null) {
+            output.forward(call.output());
+        } else {
+            OperatorFailureHandler.handle(operatorFailureHandler, name, call.input(), call.failure);
         }
     }
 

@@ -1,13 +1,10 @@
 package io.splashdam.engine.async;
 
 import io.splashdam.engine.async.CallOrder.QueuedCall;
-import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
-import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.operator.TaskProgress;
-import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.streams.kstream.AsyncCall;
-import java.util.List;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -19,19 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class Call {
     final @Nullable Object key;
     final @Nullable Object value;
-    final long timestampMs;
-    final List<Header> headers;
-    final String topic;
-    final int partition;
-    final long offset;
-    final ParentRecord parent;
     final String part;
-    // The original bytes are kept, because serializing the key again may give different ones.
-    private final byte @Nullable [] keyBytes;
-    private final @Nullable Codec<?> keySerde;
-    private final byte @Nullable [] readKey;
-    private final byte @Nullable [] readValue;
-    private final boolean wasRead;
+    private final Row row;
 
     private @Nullable QueuedCall<Call> place;
 
@@ -48,30 +34,18 @@ final class Call {
     @Nullable
     RuntimeException failure;
 
-    /**
-     * Copies a row and its context.
-     *
-     * @param keepsRead whether to keep the bytes of the input record for the exception handler
-     */
-    Call(RecordBatch in, int row, TaskProgress taskProgress, String part, boolean keepsRead) {
-        RecordBatch source = taskProgress.currentBatch();
-        int read = source == null ? -1 : source.rowOf(in.origin(row));
-        this.key = in.keys().get(row);
-        this.value = in.values().get(row);
-        this.keyBytes = in.keys().copyOfBytes(row);
-        this.keySerde = in.keys().serde();
-        this.timestampMs = in.timestampMs(row);
-        this.headers = in.headers(row);
-        this.topic = taskProgress.topic();
-        this.partition = taskProgress.partition();
-        // A record that does not come from a topic has no offset.
-        this.offset = source == null ? TaskProgress.NONE : taskProgress.offset(in.origin(row));
-        this.parent = taskProgress.parentRecord();
+    /** Copies a row. {@code part} is its number among the records that were derived from the same input record. */
+    Call(Row in, String part) {
+        Origin origin = in.origin();
+        this.key = in.key().get();
+        this.value = in.value().get();
         this.part = part;
-        this.wasRead = read >= 0;
-        this.readKey = keepsRead && source != null && read >= 0 ? source.keys().copyOfBytes(read) : null;
-        this.readValue =
-                keepsRead && source != null && read >= 0 ? source.values().copyOfBytes(read) : null;
+        this.row = new Row(
+                in.key().copy(),
+                Field.of(value),
+                in.timestampMs(),
+                in.headers(),
+                origin == null ? null : origin.copy());
     }
 
     void at(QueuedCall<Call> in) {
@@ -87,34 +61,26 @@ final class Call {
     }
 
     AsyncCall toAsyncCall() {
-        return new AsyncCall(topic, partition, offset, part, timestampMs, new RecordHeaders(headers), attempts);
+        Origin origin = row.origin();
+        return new AsyncCall(
+                origin == null ? "" : origin.topic(),
+                origin == null ? -1 : origin.partition().partition(),
+                // Several records that a table has held may have the same position, which therefore identifies none.
+                origin == null || !origin.hasRecord() ? Origin.NO_OFFSET : origin.offset(),
+                part,
+                row.timestampMs(),
+                new RecordHeaders(row.headers()),
+                attempts);
     }
 
-    /** Restores the position that the task had when the record arrived. */
-    void restoreProgress(TaskProgress taskProgress, RecordBatch read) {
-        taskProgress.beginBatch(topic, partition, offset);
-        taskProgress.currentBatch(null);
-        if (wasRead) {
-            read.clear();
-            read.keys().addBytesOrNull(readKey);
-            read.values().addBytesOrNull(readValue);
-            read.endRow(timestampMs, 0);
-            taskProgress.currentBatch(read);
-        }
+    /** Returns the record as it has arrived. */
+    Row input() {
+        return row;
     }
 
-    /** Replaces the content of the batch with this record and a new value. */
-    void fill(RecordBatch batch, @Nullable Object newValue) {
-        batch.clear();
-        byte[] bytes = keyBytes;
-        if (bytes == null) {
-            batch.keys().addObject(key);
-        } else {
-            batch.keys().serde(keySerde);
-            batch.keys().addBytes(bytes, 0, bytes.length);
-        }
-        batch.values().addObject(newValue);
-        batch.endRow(timestampMs, 0);
-        batch.setLastHeaders(headers);
+    /** Returns the record with the result of the call. */
+    Row output() {
+        Origin origin = row.origin();
+        return row.withValue(result).withOrigin(origin == null ? null : origin.withNumber(part));
     }
 }

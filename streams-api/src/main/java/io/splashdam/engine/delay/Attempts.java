@@ -1,6 +1,8 @@
 package io.splashdam.engine.delay;
 
 import io.splashdam.engine.operator.DerivedRecordNumbers;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -36,7 +38,7 @@ public final class Attempts {
     }
 
     /** Returns the headers for the next attempt. */
-    static List<Header> next(List<Header> headers, String name, @Nullable Origin origin, Throwable reason) {
+    static List<Header> next(List<Header> headers, String name, @Nullable Position origin, Throwable reason) {
         int attempt = of(headers, name) + 1;
         Headers next = new RecordHeaders(headers)
                 .remove(ATTEMPT)
@@ -53,9 +55,9 @@ public final class Attempts {
     }
 
     /** Returns where the record was read, or null if that is unknown. */
-    static @Nullable Origin origin(List<Header> headers) {
+    static @Nullable Position origin(List<Header> headers) {
         String text = text(headers, ORIGIN);
-        return text == null ? null : Origin.of(text);
+        return text == null ? null : Position.of(text);
     }
 
     /**
@@ -64,17 +66,25 @@ public final class Attempts {
      * @param offset -1 downstream of a local repartition
      * @param part the index among the derived records; see {@link DerivedRecordNumbers}
      */
-    record Origin(String topic, int partition, long offset, String part) {
+    record Position(String topic, int partition, long offset, String part) {
         private static final Pattern TEXT = Pattern.compile("(.*)-(\\d+)@(-?\\d+)(?:#([-\\d]+))?");
 
-        static Origin of(String text) {
+        /** Returns the position of a row that has been numbered, or null if no input record identifies it. */
+        static @Nullable Position of(Row row) {
+            Origin origin = row.origin();
+            return origin == null || !origin.hasRecord()
+                    ? null
+                    : new Position(origin.topic(), origin.partition().partition(), origin.offset(), origin.number());
+        }
+
+        static Position of(String text) {
             Matcher parts = TEXT.matcher(text);
             if (!parts.matches()) {
                 throw new IllegalArgumentException(
                         "Expected a header " + ORIGIN + " like orders-3@17, but found " + text);
             }
             String part = parts.group(4);
-            return new Origin(
+            return new Position(
                     parts.group(1),
                     Integer.parseInt(parts.group(2)),
                     Long.parseLong(parts.group(3)),

@@ -4,7 +4,7 @@ import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +15,12 @@ public final class Delay implements Operator {
     private final TaskProgress taskProgress;
     private final HeldRecords held;
     private final DueTimeExtractor due;
-    private final RecordBatch atOnce = new RecordBatch();
 
     /** Computes when a record is due. */
     @FunctionalInterface
     public interface DueTimeExtractor {
         /** Returns the due time of a row, in milliseconds since the epoch. */
-        long ms(RecordBatch in, int row);
+        long ms(Row in);
     }
 
     private Delay(
@@ -43,19 +42,13 @@ public final class Delay implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        atOnce.viewMatching(in, row -> !isHeld(in, row));
-        output.forward(atOnce);
-    }
-
-    private boolean isHeld(RecordBatch in, int row) {
-        in.currentRow(row);
+    public void process(Row in) {
         long nowMs = taskProgress.wallClockMs();
-        long dueMs = due.ms(in, row);
+        long dueMs = due.ms(in);
         if (dueMs <= nowMs && held.isNoneDue(nowMs)) {
-            return false;
+            output.forward(in);
+        } else {
+            held.hold(dueMs, in);
         }
-        held.hold(dueMs, in, row, in.headers(row));
-        return true;
     }
 }

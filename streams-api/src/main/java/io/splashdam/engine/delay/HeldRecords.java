@@ -1,17 +1,16 @@
 package io.splashdam.engine.delay;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Punctuations;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.StoredRow;
+import io.splashdam.engine.operator.TaskThread;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,21 +32,23 @@ import org.jspecify.annotations.Nullable;
 final class HeldRecords {
     private static final byte[] MARK = {-1, -1, -1, -1, -1, -1, -1, -1};
     private static final long NEVER = Long.MAX_VALUE;
-    // Limits how many batches are released before the thread does other work.
-    private static final int MAX_BATCHES = 8;
-    private static final int MAX_BATCH_BYTES = 1 << 20;
+    /** The maximum number of records, and their size, that are released before the thread does other work. */
+    private static final int MAX_RELEASED_RECORDS = 16 * 1024;
+
+    private static final int MAX_RELEASED_BYTES = 8 << 20;
+
     private static final int PAGE_RECORDS = 512;
 
     private final String name;
     private final Punctuations punctuations;
+    private final TaskThread thread;
     private final KeyValueStore store;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
-    private final Consumer<RecordBatch> next;
+    private final Consumer<Row> next;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final ByteSink part = new ByteSink(256);
-    private final RecordBatch due = new RecordBatch();
     private Punctuations.Scheduled call;
     // The time of the next punctuation. No record is due earlier.
     private long callMs;
@@ -60,16 +61,17 @@ final class HeldRecords {
     /**
      * Opens the store. A null serde stands for the application's default.
      *
-     * @param next receives the due records, in batches that are valid only during the call
+     * @param next receives the due records
      */
     HeldRecords(
             OperatorContext context,
             String store,
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde,
-            Consumer<RecordBatch> next) {
+            Consumer<Row> next) {
         this.name = context.name();
         this.punctuations = context.punctuations();
+        this.thread = context.thread();
         this.store = context.store(store);
         this.keySerde = context.keyCodec(store, keySerde);
         this.valueSerde = context.valueCodec(store, valueSerde);
@@ -84,17 +86,17 @@ final class HeldRecords {
         return nowMs < callMs;
     }
 
-    /** Stores a row with the given headers instead of its own. */
-    void hold(long dueMs, RecordBatch in, int row, List<Header> headers) {
+    /** Stores a row. */
+    void hold(long dueMs, Row in) {
         long atMs = Math.max(dueMs, leftMs);
         key.clear();
         key.writeLong(atMs);
         key.writeLong(nextNumber());
         value.clear();
-        value.writeLong(in.timestampMs(row));
-        StoredRow.writeHeaders(headers, value);
-        write(in.keys(), row, keySerde);
-        write(in.values(), row, valueSerde);
+        value.writeLong(in.timestampMs());
+        StoredRow.writeHeaders(in.headers(), value);
+        write(in.key(), keySerde);
+        write(in.value(), valueSerde);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
         if (atMs < callMs) {
             callAt(atMs);
@@ -111,15 +113,8 @@ final class HeldRecords {
         return number;
     }
 
-    private void write(Column from, int row, Codec<?> serde) {
-        if (from.isNull(row)) {
-            StoredRow.writeSized(null, value);
-            return;
-        }
-        part.clear();
-        from.serialize(row, serde, part);
-        value.writeInt(part.size());
-        value.write(part.array(), 0, part.size());
+    private void write(Field field, Codec<?> serde) {
+        StoredRow.writeSized(field.isNull() ? null : field.toArray(serde, part), value);
     }
 
     private void callAt(long atMs) {
@@ -133,13 +128,7 @@ final class HeldRecords {
         callMs = NEVER;
         long restMs = nowMs;
         try {
-            for (int i = 0; i < MAX_BATCHES && restMs <= nowMs; i++) {
-                restMs = take(nowMs);
-                if (due.count() > 0) {
-                    // The receiver may store some of the records again.
-                    next.accept(due);
-                }
-            }
+            restMs = releaseDue(nowMs);
         } finally {
             if (restMs < callMs) {
                 callAt(restMs);
@@ -147,53 +136,38 @@ final class HeldRecords {
         }
     }
 
-    /** Moves due records from the store to the batch until it is full. Returns the due time of the next record. */
-    private long take(long nowMs) {
-        due.clear();
-        due.keys().serde(keySerde);
-        due.values().serde(valueSerde);
-        List<byte[]> taken = new ArrayList<>();
-        long restMs = find(nowMs, taken);
-        taken.forEach(store::delete);
-        if (!taken.isEmpty()) {
-            byte[] last = taken.get(taken.size() - 1);
-            leftMs = ByteBuffer.wrap(last).getLong();
-            rest = Arrays.copyOf(last, last.length + 1);
-        }
-        return restMs;
-    }
-
-    private long find(long nowMs, List<byte[]> taken) {
-        byte[] begin = rest;
-        while (true) {
-            byte[] end = store.endOfPage(begin, MARK, PAGE_RECORDS);
+    /**
+     * Passes on due records until the thread's turn is over. Returns the due time of the next record. Records that the
+     * receiver stores again are due later.
+     */
+    private long releaseDue(long nowMs) {
+        int records = 0;
+        long bytes = 0;
+        for (byte[] begin = rest, end = null; end != MARK; begin = end) {
+            end = store.endOfPage(begin, MARK, PAGE_RECORDS);
             try (StateCursor cursor = store.range(begin, end)) {
                 while (cursor.next()) {
                     long dueMs = ByteBuffer.wrap(cursor.key()).getLong();
-                    if (dueMs > nowMs || isFull()) {
+                    boolean isEnough = records == MAX_RELEASED_RECORDS || bytes > MAX_RELEASED_BYTES;
+                    if (dueMs > nowMs || isEnough || (records > 0 && thread.isTurnOver())) {
                         return dueMs;
                     }
-                    taken.add(cursor.key());
-                    read(ByteBuffer.wrap(cursor.value()));
+                    records++;
+                    bytes += cursor.value().length;
+                    store.delete(cursor.key());
+                    leftMs = dueMs;
+                    rest = Arrays.copyOf(cursor.key(), cursor.key().length + 1);
+                    next.accept(read(ByteBuffer.wrap(cursor.value())));
                 }
             }
-            if (end == MARK) {
-                return NEVER;
-            }
-            begin = end;
         }
+        return NEVER;
     }
 
-    private boolean isFull() {
-        return due.isFull() || due.keys().ownBytes() + due.values().ownBytes() > MAX_BATCH_BYTES;
-    }
-
-    private void read(ByteBuffer from) {
+    private Row read(ByteBuffer from) {
         long timestampMs = from.getLong();
         List<Header> headers = StoredRow.readHeaders(from);
-        due.keys().addBytesOrNull(StoredRow.readSized(from));
-        due.values().addBytesOrNull(StoredRow.readSized(from));
-        due.endRow(timestampMs, OperatorFailure.NO_ORIGIN);
-        due.setLastHeaders(headers);
+        Field heldKey = Field.of(StoredRow.readSized(from), keySerde);
+        return new Row(heldKey, Field.of(StoredRow.readSized(from), valueSerde), timestampMs, headers, null);
     }
 }

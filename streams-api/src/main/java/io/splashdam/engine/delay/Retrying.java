@@ -1,15 +1,16 @@
 package io.splashdam.engine.delay;
 
-import io.splashdam.engine.delay.Attempts.Origin;
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.delay.Attempts.Position;
 import io.splashdam.engine.operator.DerivedRecordNumbers;
-import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.ErrorHandlerContext;
@@ -39,9 +40,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     private final @Nullable OperatorFailureHandler taskHandler;
     private final HeldRecords held;
     private final RetryPolicy plan;
-    private final DerivedRecordNumbers parts;
-    private final RecordBatch again = new RecordBatch();
-    private final RecordBatch deadLetter = new RecordBatch();
+    private final DerivedRecordNumbers parts = new DerivedRecordNumbers();
 
     /**
      * Defines which failures are retried, how often and when.
@@ -65,7 +64,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         this.taskHandler = context.failureHandler();
         this.held = new HeldRecords(context, store, keySerde, valueSerde, this::tryAgain);
         this.plan = plan;
-        this.parts = new DerivedRecordNumbers(taskProgress);
+
         output.setFailureHandler(this);
         if (plan.hasDeadLetters()) {
             output.excludeChild(name + NODE_SUFFIX);
@@ -79,96 +78,64 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        ParentRecord before = taskProgress.parentRecord();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            taskProgress.parentRecord(new ParentRecord(parts.next(in, row)));
-            again.viewRow(in, row);
-            output.forward(again);
-            taskProgress.parentRecord(before);
-        }
+    public void process(Row in) {
+        Origin origin = in.origin();
+        output.forward(origin == null ? in : in.withOrigin(origin.withNumber(parts.next(in))));
     }
 
     @Override
-    public void handleFailure(String operator, RecordBatch in, int row, RuntimeException cause) {
-        int attempt = Attempts.of(in.headers(row), name);
+    public void handleFailure(String operator, Row in, RuntimeException cause) {
+        int attempt = Attempts.of(in.headers(), name);
         if (OperatorFailureHandler.isFatal(cause)) {
-            giveUp(operator, in, row, cause);
+            giveUp(operator, in, cause);
         } else if (attempt <= plan.pausesMs().size() && plan.isRetried().test(cause)) {
             long dueMs = taskProgress.wallClockMs() + plan.pausesMs().get(attempt - 1);
-            held.hold(dueMs, in, row, Attempts.next(in.headers(row), name, origin(in, row), cause));
+            held.hold(dueMs, in.withHeaders(Attempts.next(in.headers(), name, Position.of(in), cause)));
         } else if (plan.hasDeadLetters()) {
-            writeDeadLetter(operator, in, row, cause);
+            writeDeadLetter(operator, in, cause);
         } else {
-            giveUp(operator, in, row, cause);
+            giveUp(operator, in, cause);
         }
     }
 
-    private @Nullable Origin origin(RecordBatch in, int row) {
-        return taskProgress.currentBatch() == null || in.origin(row) < 0
-                ? null
-                : new Origin(
-                        taskProgress.topic(),
-                        taskProgress.partition(),
-                        taskProgress.offset(in.origin(row)),
-                        taskProgress.parentRecord().number());
+    private void giveUp(String operator, Row in, RuntimeException cause) {
+        OperatorFailureHandler.handle(taskHandler, operator, in, cause);
     }
 
-    private void giveUp(String operator, RecordBatch in, int row, RuntimeException cause) {
-        if (taskHandler == null) {
-            throw new OperatorFailure(operator, in.origin(row), cause);
-        }
-        taskHandler.handleFailure(operator, in, row, cause);
-    }
-
-    private void writeDeadLetter(String operator, RecordBatch in, int row, RuntimeException cause) {
-        Origin origin = origin(in, row);
+    private void writeDeadLetter(String operator, Row in, RuntimeException cause) {
+        Position origin = Position.of(in);
         ErrorHandlerContext place = new DefaultErrorHandlerContext(
                 null,
                 origin == null ? null : origin.topic(),
                 origin == null ? -1 : origin.partition(),
                 origin == null ? -1 : origin.offset(),
-                new RecordHeaders(in.headers(row)),
+                new RecordHeaders(in.headers()),
                 operator,
                 taskId,
-                in.timestampMs(row),
+                in.timestampMs(),
                 null,
                 null);
-        deadLetter.viewRow(in, row);
-        deadLetter.setLastHeaders(List.of(DeadLetter.headers(place, cause).toArray()));
         taskProgress.recordDropped();
-        output.forwardToExcluded(deadLetter);
+        output.forwardToExcluded(
+                in.withHeaders(List.of(DeadLetter.headers(place, cause).toArray())));
     }
 
     @Override
     public void handlePunctuationFailure(String operator, RuntimeException cause) {
         if (taskHandler == null) {
-            throw new OperatorFailure(operator, OperatorFailure.NO_ORIGIN, cause);
+            throw new OperatorFailure(operator, null, cause);
         }
         taskHandler.handlePunctuationFailure(operator, cause);
     }
 
-    /** Forwards each record again, with the position that the task had when the record first arrived. */
-    private void tryAgain(RecordBatch due) {
-        for (int row = 0; row < due.count(); row++) {
-            again.viewRow(due, row);
-            Origin origin = Attempts.origin(due.headers(row));
-            if (origin != null) {
-                again.resetOrigins();
-                taskProgress.beginBatch(origin.topic(), origin.partition(), origin.offset());
-                taskProgress.parentRecord(new ParentRecord(origin.part()));
-                taskProgress.currentBatch(again);
-            }
-            try {
-                output.forward(again);
-            } catch (OperatorFailure e) {
-                throw origin == null || origin.offset() < 0
-                        ? e
-                        : e.of(origin.topic(), origin.partition(), origin.offset());
-            } finally {
-                taskProgress.currentBatch(null);
-            }
-        }
+    /** Forwards a record again, with the position that it had when it first arrived. */
+    private void tryAgain(Row due) {
+        Position first = Attempts.origin(due.headers());
+        output.forward(
+                first == null
+                        ? due
+                        : due.withOrigin(Origin.at(new TopicPartition(first.topic(), first.partition()), first.offset())
+                                .withRecord(due.key(), due.value())
+                                .withNumber(first.part())));
     }
 }

@@ -374,7 +374,7 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
                         new StoreSerdes(keySerde, valueSerde));
         AggregateStore held = new AggregateStore(kept, keySerde, valueSerde, false);
         TableRequirements demand = new TableRequirements();
-        graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan, demand), List.of(kept)));
+        graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan), List.of(kept)));
         return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, demand));
     }
 

@@ -49,10 +49,8 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
     private static final String SOURCE = "KTABLE-SOURCE-";
 
     /** Leads an answer to where its left row lies. */
-    private static final RowPartitioner BACK =
-            (topic, batch, row, partitions) -> batch.values().get(row) instanceof SubscriptionResponse response
-                    ? new int[] {response.primaryPartition()}
-                    : null;
+    private static final RowPartitioner BACK = (topic, row, partitions) ->
+            row.value().get() instanceof SubscriptionResponse response ? new int[] {response.primaryPartition()} : null;
 
     /** The numbers of names are used up in Kafka Streams' order. */
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none

@@ -1,11 +1,12 @@
 package io.splashdam.engine.dsl;
 
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.KeyPrefixPartitioner;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.operator.RowTopicExtractor;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.topology.SinkPartitioner;
 import io.splashdam.streams.processor.StreamPartitioner;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Shows users' functions about times, topics and partitions to sources and sinks. */
 @SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
 public final class UserChoices {
+    private static final Origin NO_ORIGIN = Origin.at(new TopicPartition("", -1), Origin.NO_OFFSET);
+
     private UserChoices() {}
 
     public static @Nullable RowTimestampExtractor times(@Nullable TimestampExtractor extractor) {
@@ -30,19 +33,19 @@ public final class UserChoices {
 
     private record Times(TimestampExtractor extractor) implements RowTimestampExtractor {
         @Override
-        public long timeMs(String topic, int partition, long offset, RecordBatch batch, int row, long partitionTimeMs) {
+        public long timeMs(Origin origin, Row row, long partitionTimeMs) {
             return extractor.extract(
                     new ConsumerRecord<>(
-                            topic,
-                            partition,
-                            offset,
-                            batch.timestampMs(row),
+                            origin.topic(),
+                            origin.partition().partition(),
+                            origin.offset(),
+                            row.timestampMs(),
                             TimestampType.CREATE_TIME,
-                            batch.keys().length(row) < 0 ? -1 : batch.keys().length(row),
-                            batch.values().length(row) < 0 ? -1 : batch.values().length(row),
-                            batch.keys().get(row),
-                            batch.values().get(row),
-                            new RecordHeaders(batch.headers(row)),
+                            row.key().length(),
+                            row.value().length(),
+                            row.key().get(),
+                            row.value().get(),
+                            new RecordHeaders(row.headers()),
                             Optional.empty()),
                     partitionTimeMs);
         }
@@ -58,12 +61,8 @@ public final class UserChoices {
             return null;
         }
         var choose = (StreamPartitioner<Object, Object>) partitioner;
-        return (topic, batch, row, partitions) -> choose.partitions(
-                        topic,
-                        batch.keys().get(row),
-                        batch.values().get(row),
-                        new RecordHeaders(batch.headers(row)),
-                        partitions)
+        return (topic, row, partitions) -> choose.partitions(
+                        topic, row.key().get(), row.value().get(), new RecordHeaders(row.headers()), partitions)
                 .map(chosen -> chosen.stream().mapToInt(Integer::intValue).toArray())
                 .orElse(null);
     }
@@ -90,24 +89,19 @@ public final class UserChoices {
         var choose = (TopicNameExtractor<Object, Object>) extractor;
         return new RowTopicExtractor() {
             @Override
-            public String topic(TaskProgress taskProgress, RecordBatch batch, int row) {
-                RecordBatch source = taskProgress.currentBatch();
-                int sourceRow = source == null ? -1 : source.rowOf(batch.origin(row));
+            public String topic(Row row) {
+                Origin origin = row.origin() != null ? row.origin() : NO_ORIGIN;
                 return choose.extract(
-                        batch.keys().get(row),
-                        batch.values().get(row),
+                        row.key().get(),
+                        row.value().get(),
                         new RowContext(
-                                taskProgress.topic(),
-                                taskProgress.partition(),
-                                taskProgress.offset(batch.origin(row)),
-                                batch.timestampMs(row),
-                                new RecordHeaders(batch.headers(row)),
-                                source == null || sourceRow < 0
-                                        ? null
-                                        : source.keys().copyOfBytes(sourceRow),
-                                source == null || sourceRow < 0
-                                        ? null
-                                        : source.values().copyOfBytes(sourceRow)));
+                                origin.topic(),
+                                origin.partition().partition(),
+                                origin.offset(),
+                                row.timestampMs(),
+                                new RecordHeaders(row.headers()),
+                                origin.rawKey(),
+                                origin.rawValue()));
             }
 
             @Override

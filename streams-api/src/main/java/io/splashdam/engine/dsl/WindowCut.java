@@ -5,7 +5,6 @@ import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.window.SessionAggregate;
 import io.splashdam.engine.operator.window.SlidingAggregate;
 import io.splashdam.engine.operator.window.WindowAggregate;
-import io.splashdam.engine.operator.window.WindowCount;
 import io.splashdam.engine.operator.window.WindowedChanges;
 import io.splashdam.engine.time.Emit;
 import io.splashdam.engine.topology.StoreSerdes;
@@ -127,7 +126,7 @@ sealed interface WindowCut {
         public OperatorFactory count(AggregateStore store, WindowedChanges changes) {
             boolean isBuiltIn = windows instanceof TimeWindows || windows instanceof UnlimitedWindows;
             return isBuiltIn && MaterializedStores.isStandardLong(store.valueSerde())
-                    ? WindowCount.of(store, windows, changes)
+                    ? WindowAggregate.counting(store, windows, changes)
                     : ByStart.super.count(store, changes);
         }
 

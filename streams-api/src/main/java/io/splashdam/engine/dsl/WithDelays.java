@@ -23,7 +23,7 @@ abstract class WithDelays<K, V> extends WithGlobalJoins<K, V> {
     @Override
     public KStream<K, V> delay(Duration delay, Held<K, V> held) {
         long delayMs = delay.toMillis();
-        return delay(held, (in, row) -> in.timestampMs(row) + delayMs);
+        return delay(held, in -> in.timestampMs() + delayMs);
     }
 
     @Override
@@ -31,8 +31,8 @@ abstract class WithDelays<K, V> extends WithGlobalJoins<K, V> {
     public KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time, Held<K, V> held) {
         var when =
                 (KeyValueMapper<@Nullable Object, @Nullable Object, @Nullable Instant>) (KeyValueMapper<?, ?, ?>) time;
-        return delay(held, (in, row) -> {
-            Instant due = when.apply(in.keys().get(row), in.values().get(row));
+        return delay(held, in -> {
+            Instant due = when.apply(in.key().get(), in.value().get());
             return due == null ? 0 : due.toEpochMilli();
         });
     }

@@ -47,7 +47,6 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     private Collection<String> topics;
     private GroupMember.@Nullable Listener listener;
     private @Nullable RuntimeException failure;
-    private boolean isPaused;
     private boolean isClosed;
 
     KafkaMember(
@@ -101,19 +100,6 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
                 log.trace("woken up");
             }
         }
-    }
-
-    @Override
-    public void pause(boolean isOn) {
-        if (isOn != isPaused) {
-            isPaused = isOn;
-            applyPaused();
-        }
-    }
-
-    @Override
-    boolean isPaused(TopicPartition partition) {
-        return isPaused || super.isPaused(partition);
     }
 
     /** Keeps the consumer from reading new partitions before their tasks run. */

@@ -86,22 +86,9 @@ class KafkaSource implements RecordSource {
         return batch;
     }
 
-    /**
-     * Returns true if all partitions have been read up to the ends that the consumer knows. Returns false before its
-     * first fetch.
-     */
     @Override
-    public boolean isCaughtUp() {
-        Consumer<Object, Object> open = consumer;
-        if (open == null || !toSeek.isEmpty() || !heldBack.isEmpty()) {
-            return false;
-        }
-        for (org.apache.kafka.common.TopicPartition partition : assigned.keySet()) {
-            if (open.currentLag(partition).orElse(Long.MAX_VALUE) > 0) {
-                return false;
-            }
-        }
-        return true;
+    public boolean hasFetched() {
+        return !slices.isEmpty() || unread.hasNext();
     }
 
     @Override
@@ -115,7 +102,7 @@ class KafkaSource implements RecordSource {
         return open != null
                 && !toSeek.containsKey(kafkaPartition)
                 && slices.isEmpty()
-                && heldBack.isEmpty()
+                && heldBack.stream().noneMatch(held -> held.partition().equals(kafkaPartition))
                 && !unread.hasNext()
                 && open.currentLag(kafkaPartition).orElse(Long.MAX_VALUE) == 0;
     }

@@ -8,7 +8,7 @@ package io.splashdam.engine.operator;
  */
 public interface DeferringOperator extends Operator {
     /**
-     * Forwards the held records that are ready. Called between batches.
+     * Forwards the held records that are ready. Called between records.
      *
      * @return true if records were forwarded
      * @throws OperatorFailure if a downstream operator, or the user's code in it, throws an exception

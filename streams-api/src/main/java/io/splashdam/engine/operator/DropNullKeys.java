@@ -4,7 +4,6 @@ package io.splashdam.engine.operator;
 public final class DropNullKeys implements StatelessOperator {
     private final Output output;
     private final TaskProgress taskProgress;
-    private final RecordBatch out = new RecordBatch();
 
     private DropNullKeys(OperatorContext context) {
         this.output = context.output();
@@ -17,23 +16,16 @@ public final class DropNullKeys implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        if (!in.keys().hasNull()) {
+    public void process(Row in) {
+        if (in.key().isNull()) {
+            taskProgress.recordDropped();
+        } else {
             output.forward(in);
-            return;
         }
-        out.clear();
-        out.keys().borrow(in.keys());
-        out.values().borrow(in.values());
-        for (int row = 0; row < in.count(); row++) {
-            if (!in.keys().isNull(row)) {
-                out.keys().addRow(in.keys(), row);
-                out.values().addRow(in.values(), row);
-                out.endRowLike(in, row);
-            } else {
-                taskProgress.recordDropped();
-            }
-        }
-        output.forward(out);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 }

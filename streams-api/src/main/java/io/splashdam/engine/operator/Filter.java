@@ -8,7 +8,9 @@ public final class Filter implements StatelessOperator {
     private final Output output;
     private final BiPredicate<@Nullable Object, @Nullable Object> predicate;
     private final boolean kept;
-    private final RecordBatch out = new RecordBatch();
+
+    /** The records that were forwarded since the last {@link #readAhead}, minus those that were dropped. */
+    private long forwardedSurplus;
 
     private Filter(Output output, BiPredicate<@Nullable Object, @Nullable Object> predicate, boolean kept) {
         this.output = output;
@@ -26,18 +28,21 @@ public final class Filter implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.clear();
-        out.keys().borrow(in.keys());
-        out.values().borrow(in.values());
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (predicate.test(in.keys().get(row), in.values().get(row)) == kept) {
-                out.keys().addRow(in.keys(), row);
-                out.values().addRow(in.values(), row);
-                out.endRowLike(in, row);
-            }
+    public void process(Row in) {
+        if (predicate.test(in.key().get(), in.value().get()) == kept) {
+            forwardedSurplus++;
+            output.forward(in);
+        } else {
+            forwardedSurplus--;
         }
-        output.forward(out);
+    }
+
+    /** Passes the keys on unless most records are dropped, whose entries would be loaded in vain. */
+    @Override
+    public void readAhead(NextKeys keys) {
+        if (forwardedSurplus > 0) {
+            output.readAhead(keys);
+        }
+        forwardedSurplus = 0;
     }
 }

@@ -12,7 +12,6 @@ public final class FlatMap implements StatelessOperator {
                     @Nullable Object,
                     ? extends Iterable<? extends Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
             mapper;
-    private final RecordBatch out = new RecordBatch();
 
     private FlatMap(
             Output output,
@@ -45,27 +44,10 @@ public final class FlatMap implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.clear();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            for (Map.Entry<? extends @Nullable Object, ? extends @Nullable Object> mapped :
-                    mapper.apply(in.keys().get(row), in.values().get(row))) {
-                out.keys().addObject(mapped.getKey());
-                out.values().addObject(mapped.getValue());
-                out.endRowLike(in, row);
-                if (out.isFull()) {
-                    output.forward(out);
-                    out.clear();
-                }
-            }
+    public void process(Row in) {
+        for (Map.Entry<? extends @Nullable Object, ? extends @Nullable Object> mapped :
+                mapper.apply(in.key().get(), in.value().get())) {
+            output.forward(in.with(Field.of(mapped.getKey()), Field.of(mapped.getValue())));
         }
-        output.forward(out);
-    }
-
-    @Override
-    public void afterFailure() {
-        output.forward(out);
-        out.clear();
     }
 }

@@ -3,12 +3,11 @@ package io.splashdam.engine.operator;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Maps each record to any number of records with the same key. The bytes of the key are shared, not copied. */
+/** Maps each record to any number of records with the same key.  */
 public final class FlatMapValues implements StatelessOperator {
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper;
     private final boolean needsKeys;
-    private final RecordBatch out = new RecordBatch();
 
     private FlatMapValues(
             Output output,
@@ -32,32 +31,10 @@ public final class FlatMapValues implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        begin(in);
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            Object key = needsKeys ? in.keys().get(row) : null;
-            for (Object value : mapper.apply(key, in.values().get(row))) {
-                out.keys().addRow(in.keys(), row);
-                out.values().addObject(value);
-                out.endRowLike(in, row);
-                if (out.isFull()) {
-                    output.forward(out);
-                    begin(in);
-                }
-            }
+    public void process(Row in) {
+        for (Object value :
+                mapper.apply(needsKeys ? in.key().get() : null, in.value().get())) {
+            output.forward(in.withValue(value));
         }
-        output.forward(out);
-    }
-
-    @Override
-    public void afterFailure() {
-        output.forward(out);
-        out.clear();
-    }
-
-    private void begin(RecordBatch in) {
-        out.clear();
-        out.keys().borrow(in.keys());
     }
 }

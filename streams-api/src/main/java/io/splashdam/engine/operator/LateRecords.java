@@ -36,7 +36,6 @@ public final class LateRecords {
     private final TaskProgress taskProgress;
     private final Output output;
     private final boolean isForwarded;
-    private final RecordBatch single = new RecordBatch();
     private long startMs;
     private long endMs;
     private boolean isMissed;
@@ -73,15 +72,13 @@ public final class LateRecords {
      *
      * @param isTaken true if at least one window accepted the record
      */
-    public void finishRecord(RecordBatch in, int row, boolean isTaken, long closedUpToMs) {
+    public void finishRecord(Row in, boolean isTaken, long closedUpToMs) {
         if (isMissed && !isTaken && isForwarded) {
-            single.viewRow(in, row);
-            List<Header> headers = new ArrayList<>(in.headers(row));
+            List<Header> headers = new ArrayList<>(in.headers());
             headers.add(header(WINDOW_START, startMs));
             headers.add(header(WINDOW_END, endMs));
             headers.add(header(CLOSED_UP_TO, closedUpToMs));
-            single.setLastHeaders(headers);
-            output.forwardToExcluded(single);
+            output.forwardToExcluded(in.withHeaders(headers));
         }
         isMissed = false;
     }

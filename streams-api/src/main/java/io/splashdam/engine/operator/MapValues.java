@@ -3,12 +3,11 @@ package io.splashdam.engine.operator;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the value of each record. Keys, timestamps and headers are shared with the input batch. */
+/** Replaces the value of each record.  */
 public final class MapValues implements StatelessOperator {
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> mapper;
     private final boolean needsKeys;
-    private final RecordBatch out = new RecordBatch();
 
     private MapValues(
             Output output, BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> mapper, boolean needsKeys) {
@@ -29,13 +28,13 @@ public final class MapValues implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.shareAllButValues(in);
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            Object key = needsKeys ? in.keys().get(row) : null;
-            out.values().addObject(mapper.apply(key, in.values().get(row)));
-        }
-        output.forward(out);
+    public void process(Row in) {
+        output.forward(in.withValue(
+                mapper.apply(needsKeys ? in.key().get() : null, in.value().get())));
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 }

@@ -1,18 +1,15 @@
 package io.splashdam.engine.operator;
 
-/** Processes batches of records. Owned by the task's thread. */
+/** Processes the records of one node of a topology. Owned by the task's thread. */
 public interface Operator {
-    /**
-     * Processes every row of {@code in}, which is valid until this method returns. Implementations that run the user's
-     * code set {@link RecordBatch#currentRow} to the current row first.
-     */
-    void process(RecordBatch in);
+    /** Processes a record, and forwards each result as soon as it exists. */
+    void process(Row in);
 
     /**
-     * Forwards the results that were produced before the user's code threw an exception. Called after the failed row
-     * has been skipped.
+     * Announces keys that are likely to come next, so that their entries can be loaded together. This is only a hint: it
+     * must not change a result or call a function of the application. Operators that keep the key pass it on.
      */
-    default void afterFailure() {}
+    default void readAhead(NextKeys keys) {}
 
     /** Forwards the results that were held back until the commit. Called at the beginning of each commit. */
     default void flush() {}

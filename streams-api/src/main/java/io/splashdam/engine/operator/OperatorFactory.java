@@ -23,18 +23,7 @@ public interface OperatorFactory extends OperatorSpec {
         };
     }
 
-    /**
-     * Returns true if the operator needs exact stream time or the position of the current record. Its task then
-     * processes one record at a time.
-     */
-    default boolean needsExactStreamTime() {
-        return false;
-    }
-
-    /**
-     * Returns true if the operator runs the user's code. A {@link OperatorFailureHandler} then passes it one row at a
-     * time.
-     */
+    /** Returns true if the operator runs the user's code, whose exceptions go to an {@link OperatorFailureHandler}. */
     default boolean runsUserCode() {
         return true;
     }

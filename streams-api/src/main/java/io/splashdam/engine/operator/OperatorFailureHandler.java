@@ -5,9 +5,7 @@ import io.splashdam.state.StateException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a task continues after an operator has thrown an exception. If a task has such a handler, operators
- * that run the user's code get one row at a time. Only the failed row is then skipped, and all other rows are processed
- * exactly once.
+ * Decides whether a task continues after an operator has thrown an exception. The operator then skips the record.
  *
  * <p>Owned by the task's thread.
  */
@@ -17,7 +15,7 @@ public interface OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleFailure(String operator, RecordBatch in, int row, RuntimeException cause);
+    void handleFailure(String operator, Row in, RuntimeException cause);
 
     /**
      * Handles an exception that a punctuation threw. Returns normally if the task is to continue.
@@ -38,6 +36,14 @@ public interface OperatorFailureHandler {
                 || cause instanceof StateException;
     }
 
+    /** Passes an operator's exception to the handler, or stops the application if there is none. */
+    static void handle(@Nullable OperatorFailureHandler handler, String operator, Row in, RuntimeException cause) {
+        if (handler == null) {
+            throw new OperatorFailure(operator, in.origin(), cause);
+        }
+        handler.handleFailure(operator, in, cause);
+    }
+
     /** Runs a punctuation. Its exceptions go to the handler, or stop the application if there is none. */
     static void run(@Nullable OperatorFailureHandler operatorFailureHandler, String operator, Runnable punctuation) {
         try {
@@ -46,7 +52,7 @@ public interface OperatorFailureHandler {
             throw e;
         } catch (RuntimeException e) {
             if (operatorFailureHandler == null) {
-                throw new OperatorFailure(operator, OperatorFailure.NO_ORIGIN, e);
+                throw new OperatorFailure(operator, null, e);
             }
             operatorFailureHandler.handlePunctuationFailure(operator, e);
         }

@@ -1,12 +1,12 @@
 package io.splashdam.engine.operator;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards batches to all downstream operators, one after the other. If their branches join again further downstream,
- * the batch is forwarded row by row instead.
+ * Forwards a record to the children of a node, depth first and in the order in which they were added.
  *
  * <p>Owned by the task's thread.
  */
@@ -14,37 +14,20 @@ public final class Output {
     /** Stands for all children in the place of an index. */
     public static final int ALL_CHILDREN = Integer.MIN_VALUE;
 
-    private final List<String> names = new ArrayList<>();
-    private final List<Operator> operators = new ArrayList<>();
-    private final boolean isRowByRow;
+    private Child[] children = {};
     private @Nullable OperatorFailureHandler failureHandler;
-    private final List<Boolean> isGuarded = new ArrayList<>();
     private @Nullable String excludedName;
     private int excludedChild = -1;
-    private final RecordBatch single = new RecordBatch();
-    private final RecordBatch alone = new RecordBatch();
-
     private @Nullable Interceptor interceptor;
 
-    /** Receives the batches of an output instead of its children, and passes them on with {@link #deliver}. */
+    /** @param isGuarded true if the {@link #failureHandler} handles the operator's exceptions */
+    private record Child(String name, Operator operator, boolean isGuarded) {}
+
+    /** Receives the records of an output instead of its children, and passes them on with {@link #deliver}. */
     @FunctionalInterface
     public interface Interceptor {
-        /** Receives a batch for one child, or for {@link Output#ALL_CHILDREN}. */
-        void intercept(RecordBatch batch, int child);
-    }
-
-    /** Creates an output that forwards whole batches. */
-    public Output() {
-        this(false);
-    }
-
-    /**
-     * Creates an output without an exception handler.
-     *
-     * @param isRowByRow true if each row goes to all operators before the next row
-     */
-    public Output(boolean isRowByRow) {
-        this(isRowByRow, null);
+        /** Receives a record for one child, or for {@link Output#ALL_CHILDREN}. */
+        void intercept(Row row, int child);
     }
 
     /**
@@ -52,81 +35,39 @@ public final class Output {
      *
      * @param failureHandler handles the exceptions of operators; null if such an exception stops the application
      */
-    public Output(boolean isRowByRow, @Nullable OperatorFailureHandler failureHandler) {
-        this.isRowByRow = isRowByRow;
+    public Output(@Nullable OperatorFailureHandler failureHandler) {
         this.failureHandler = failureHandler;
-    }
-
-    /** Adds a child that gets whole batches. */
-    public void add(String name, Operator operator) {
-        add(name, operator, false);
     }
 
     /**
      * Adds a child.
      *
-     * @param isGuardedThere true if the operator gets one row at a time when there is a {@link OperatorFailureHandler},
-     *     which then handles its exceptions
+     * @param isGuarded true if the operator runs the user's code, whose exceptions go to the failure handler
      */
-    public void add(String name, Operator operator, boolean isGuardedThere) {
+    public void add(String name, Operator operator, boolean isGuarded) {
         if (name.equals(excludedName)) {
-            excludedChild = names.size();
+            excludedChild = children.length;
         }
-        names.add(name);
-        operators.add(operator);
-        isGuarded.add(isGuardedThere);
+        children = Arrays.copyOf(children, children.length + 1);
+        children[children.length - 1] = new Child(name, operator, isGuarded);
     }
 
     /**
-     * Excludes a child from {@link #forward(RecordBatch)}. It gets only the batches of {@link #forwardToExcluded}. Must
-     * be called before the child is added.
+     * Excludes a child from {@link #forward(Row)}. It gets only the records of {@link #forwardToExcluded}. Must be called
+     * before the child is added.
      */
     public void excludeChild(String child) {
         excludedName = child;
     }
 
-    /** Forwards a batch to the child that was excluded with {@link #excludeChild}, and to no other. */
-    public void forwardToExcluded(RecordBatch batch) {
-        forward(batch, excludedChild);
-    }
-
-    /** Replaces the handler for the exceptions of downstream operators. */
+    /** Replaces the handler for the exceptions of the children. */
     public void setFailureHandler(OperatorFailureHandler other) {
         failureHandler = other;
     }
 
-    /**
-     * Returns the handler for the exceptions of downstream operators. Null if such an exception stops the application.
-     */
+    /** Returns the handler for the exceptions of the children. Null if such an exception stops the application. */
     public @Nullable OperatorFailureHandler failureHandler() {
         return failureHandler;
-    }
-
-    /**
-     * Returns true if each row must reach all downstream operators before the next row, so that the order of the rows
-     * is kept.
-     */
-    public boolean isRowByRow() {
-        return isRowByRow;
-    }
-
-    /** Returns the index of a child for {@link #forward(RecordBatch, int)}, or -1 if there is no such child. */
-    public int indexOf(String child) {
-        return names.indexOf(child);
-    }
-
-    /** Returns the names of the children in the order in which they were added. */
-    public List<String> children() {
-        return List.copyOf(names);
-    }
-
-    /**
-     * Forwards a batch to all children.
-     *
-     * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
-     */
-    public void forward(RecordBatch batch) {
-        forward(batch, ALL_CHILDREN);
     }
 
     /** Sets the receiver of everything that is forwarded from now on. */
@@ -134,76 +75,71 @@ public final class Output {
         interceptor = receiver;
     }
 
-    /** Forwards a batch like {@link #forward(RecordBatch, int)}, but not to the interceptor. */
-    public void deliver(RecordBatch batch, int child) {
-        if (child != ALL_CHILDREN) {
-            forwardToChild(batch, child);
-        } else if (isRowByRow && batch.count() > 1) {
-            for (int row = 0; row < batch.count(); row++) {
-                single.viewRow(batch, row);
-                forwardWhole(single);
+    /** Returns the index of a child for {@link #forward(Row, int)}, or -1 if there is no such child. */
+    public int indexOf(String child) {
+        for (int i = 0; i < children.length; i++) {
+            if (children[i].name.equals(child)) {
+                return i;
             }
-        } else {
-            forwardWhole(batch);
         }
+        return -1;
     }
 
-    private void forwardWhole(RecordBatch batch) {
-        for (int i = 0; i < operators.size(); i++) {
-            if (i != excludedChild) {
-                forwardToChild(batch, i);
-            }
+    /** Returns the names of the children in the order in which they were added. */
+    public List<String> children() {
+        return Stream.of(children).map(Child::name).toList();
+    }
+
+    /** Passes {@link Operator#readAhead} to all children. */
+    public void readAhead(NextKeys keys) {
+        for (Child child : children) {
+            child.operator.readAhead(keys);
         }
     }
 
     /**
-     * Forwards a batch to one child.
+     * Forwards a record to all children.
      *
-     * @param child the index of the child, as returned by {@link #indexOf}
-     * @throws OperatorFailure if the child throws an exception
+     * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
      */
-    public void forward(RecordBatch batch, int child) {
+    public void forward(Row row) {
+        forward(row, ALL_CHILDREN);
+    }
+
+    /** Forwards a record to the child that was excluded with {@link #excludeChild}, and to no other. */
+    public void forwardToExcluded(Row row) {
+        forward(row, excludedChild);
+    }
+
+    /** Forwards a record to the child with an index that {@link #indexOf} has returned. */
+    public void forward(Row row, int child) {
         if (interceptor == null) {
-            deliver(batch, child);
+            deliver(row, child);
         } else {
-            interceptor.intercept(batch, child);
+            interceptor.intercept(row, child);
         }
     }
 
-    private void forwardToChild(RecordBatch batch, int child) {
-        if (batch.count() == 0) {
+    /** Forwards a record like {@link #forward(Row, int)}, but not to the interceptor. */
+    public void deliver(Row row, int child) {
+        if (child != ALL_CHILDREN) {
+            deliver(row, children[child]);
             return;
         }
-        if (failureHandler != null && isGuarded.get(child)) {
-            forwardGuarded(failureHandler, batch, child);
-            return;
+        for (int i = 0; i < children.length; i++) {
+            if (i != excludedChild) {
+                deliver(row, children[i]);
+            }
         }
-        batch.currentRow(0);
+    }
+
+    private void deliver(Row row, Child child) {
         try {
-            operators.get(child).process(batch);
+            child.operator.process(row);
         } catch (OperatorFailure e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new OperatorFailure(names.get(child), batch.origin(batch.currentRow()), e);
-        }
-    }
-
-    private void forwardGuarded(OperatorFailureHandler decides, RecordBatch batch, int child) {
-        for (int row = 0; row < batch.count(); row++) {
-            RecordBatch one = batch;
-            if (batch.count() > 1) {
-                alone.viewRow(batch, row);
-                one = alone;
-            }
-            one.currentRow(0);
-            try {
-                operators.get(child).process(one);
-            } catch (OperatorFailure e) {
-                throw e;
-            } catch (RuntimeException e) {
-                operators.get(child).afterFailure();
-                decides.handleFailure(names.get(child), one, 0, e);
-            }
+            OperatorFailureHandler.handle(child.isGuarded ? failureHandler : null, child.name, row, e);
         }
     }
 }

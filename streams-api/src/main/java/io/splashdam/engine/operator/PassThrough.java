@@ -1,6 +1,6 @@
 package io.splashdam.engine.operator;
 
-/** Forwards batches unchanged. Used where streams are merged and where a table is converted to a stream. */
+/** Forwards records unchanged. Used where streams are merged and where a table is converted to a stream. */
 public final class PassThrough implements StatelessOperator {
     private final Output output;
 
@@ -14,7 +14,12 @@ public final class PassThrough implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
+    public void process(Row in) {
         output.forward(in);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 }

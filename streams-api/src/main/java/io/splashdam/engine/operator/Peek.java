@@ -3,7 +3,7 @@ package io.splashdam.engine.operator;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the user's function for each record, then forwards the batch unchanged. */
+/** Calls the user's function for each record, then forwards the record. */
 public final class Peek implements StatelessOperator {
     private final Output output;
     private final BiConsumer<@Nullable Object, @Nullable Object> action;
@@ -19,11 +19,13 @@ public final class Peek implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            action.accept(in.keys().get(row), in.values().get(row));
-        }
+    public void process(Row in) {
+        action.accept(in.key().get(), in.value().get());
         output.forward(in);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 }

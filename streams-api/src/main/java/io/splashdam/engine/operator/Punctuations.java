@@ -17,11 +17,6 @@ public final class Punctuations {
     private final List<Scheduled> byStreamTime = new ArrayList<>();
     private final List<Scheduled> byWallClock = new ArrayList<>();
 
-    /** Creates an empty schedule without a failure handler. */
-    public Punctuations() {
-        this(null);
-    }
-
     /**
      * Creates an empty schedule.
      *
@@ -102,17 +97,18 @@ public final class Punctuations {
 
     /** Returns true if a punctuation was called. */
     private boolean run(List<Scheduled> all, long nowMs) {
-        if (all.isEmpty()) {
-            return false;
-        }
         boolean hasRun = false;
-        for (Scheduled each : List.copyOf(all)) {
+        // A punctuation that a punctuator schedules waits for the next call.
+        for (int i = 0, count = all.size(); i < count; i++) {
+            Scheduled each = all.get(i);
             if (!each.isCancelled && each.nextMs <= nowMs) {
                 run(each, nowMs);
                 hasRun = true;
             }
         }
-        all.removeIf(each -> each.isCancelled);
+        if (!all.isEmpty()) {
+            all.removeIf(each -> each.isCancelled);
+        }
         return hasRun;
     }
 

@@ -10,5 +10,5 @@ public interface RowPartitioner extends SinkPartitioner {
      * Returns partitions of {@code topic} below {@code partitions}. An empty array drops the record. If the result is
      * null, the bytes of the key determine the partition.
      */
-    int @Nullable [] partitions(String topic, RecordBatch batch, int row, int partitions);
+    int @Nullable [] partitions(String topic, Row row, int partitions);
 }

@@ -10,7 +10,7 @@ public interface RowTimestampExtractor extends SourceTimestampExtractor {
      *
      * @param partitionTimeMs the highest timestamp of the partition's earlier records, or -1 for the first record
      */
-    long timeMs(String topic, int partition, long offset, RecordBatch batch, int row, long partitionTimeMs);
+    long timeMs(Origin origin, Row row, long partitionTimeMs);
 
     /** Returns the instance for a new task. By default, all tasks use the same one. */
     default RowTimestampExtractor forTask() {

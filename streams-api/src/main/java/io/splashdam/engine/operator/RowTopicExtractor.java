@@ -4,10 +4,7 @@ import io.splashdam.engine.topology.SinkTopicExtractor;
 
 /** Chooses the topic to which a sink writes a record. All tasks use the same instance. */
 public interface RowTopicExtractor extends SinkTopicExtractor {
-    /**
-     * Returns the topic for a row.
-     *
-     * @param taskProgress the position of the source record
-     */
-    String topic(TaskProgress taskProgress, RecordBatch batch, int row);
+
+    /** Returns the topic for a row. */
+    String topic(Row row);
 }

@@ -3,11 +3,10 @@ package io.splashdam.engine.operator;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the key of each record. Values, timestamps and headers are shared with the input batch. */
+/** Replaces the key of each record.  */
 public final class SelectKey implements StatelessOperator {
     private final Output output;
     private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> selector;
-    private final RecordBatch out = new RecordBatch();
 
     private SelectKey(Output output, BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> selector) {
         this.output = output;
@@ -23,12 +22,8 @@ public final class SelectKey implements StatelessOperator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.shareAllButKeys(in);
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            out.keys().addObject(selector.apply(in.keys().get(row), in.values().get(row)));
-        }
-        output.forward(out);
+    public void process(Row in) {
+        output.forward(
+                in.with(Field.of(selector.apply(in.key().get(), in.value().get())), in.value()));
     }
 }

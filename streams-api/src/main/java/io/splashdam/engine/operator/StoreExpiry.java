@@ -2,6 +2,7 @@ package io.splashdam.engine.operator;
 
 import io.splashdam.state.Expiry;
 import io.splashdam.state.KeyValueStore;
+import java.util.function.IntConsumer;
 
 /**
  * Deletes the expired entries of a store with a time to live. An expired entry is deleted at once when a record with
@@ -58,19 +59,20 @@ public final class StoreExpiry {
         return expiry.timeMs();
     }
 
-    /** Finds the expired entries that the current commit deletes. The same slot may be returned twice. */
-    public int findExpired() {
+    /** Passes on the slots of the expired entries that the current commit deletes. {@code delete} has to delete them. */
+    public void forEachExpired(IntConsumer delete) {
         slots = slots.length == 0 ? new int[MAX_PER_COMMIT] : slots;
         int count = expiry.removeExpired(slots);
         if (expiry.hasExpired()) {
             commitSoon.cancel();
             commitSoon = commitSoon();
         }
-        return count;
-    }
-
-    public int slot(int index) {
-        return slots[index];
+        for (int i = 0; i < count; i++) {
+            // A slot may be returned twice.
+            if (store.isPresent(slots[i])) {
+                delete.accept(slots[i]);
+            }
+        }
     }
 
     /**
@@ -79,10 +81,7 @@ public final class StoreExpiry {
      */
     public void deleteExpired() {
         if (!expiry.isDeletedByTable()) {
-            int count = findExpired();
-            for (int i = 0; i < count; i++) {
-                store.delete(slots[i]);
-            }
+            forEachExpired(store::delete);
         }
     }
 

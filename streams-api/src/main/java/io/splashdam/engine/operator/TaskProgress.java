@@ -1,20 +1,17 @@
 package io.splashdam.engine.operator;
 
-import io.splashdam.engine.operator.DerivedRecordNumbers.ParentRecord;
 import io.splashdam.engine.time.CombinedWatermark;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the progress of a task: its stream time, the wall clock, and the position of the record that is being
- * processed.
+ * Tracks the progress of a task: its stream time, the wall clock, and its dropped records.
  *
- * <p>Owned by the task's thread. Stream time is exact only in tasks that process one record at a time ({@link
- * OperatorFactory#needsExactStreamTime}). Other tasks do not maintain it.
+ * <p>Owned by the task's thread.
  */
 public final class TaskProgress {
-    /** The stream time before the first record, and the offset of a record that has none. */
+    /** The stream time before the first record. */
     public static final long NONE = -1;
 
     private final @Nullable CombinedWatermark watermarks;
@@ -22,20 +19,9 @@ public final class TaskProgress {
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
     private long wallClockMs;
-    private String topic = "";
-    private int partition;
-    private long baseOffset = NONE;
-    private ParentRecord parentRecord = new ParentRecord("");
     private boolean isCommitRequested;
     /** Written only by the thread that runs the task, which may be a worker thread. */
     private volatile long droppedCount;
-
-    private @Nullable RecordBatch currentBatch;
-
-    /** Creates the progress of a task that does not use watermarks. */
-    public TaskProgress() {
-        this(null);
-    }
 
     /**
      * Creates the state of a task that has not processed any records.
@@ -100,9 +86,9 @@ public final class TaskProgress {
         committedEmittedMs.forEach((store, timeMs) -> emittedMs.merge(store, timeMs, Math::max));
     }
 
-    /** Returns true if {@link #emittedMs} is committed with the offset of the current record. */
+    /** Returns true if {@link #emittedMs} is committed with the offsets of the task. */
     public boolean hasCommitMetadata() {
-        return hasCommitMetadata && baseOffset != NONE;
+        return hasCommitMetadata;
     }
 
     /** Returns the modifiable times up to which aggregations have forwarded final results, by store. */
@@ -118,52 +104,6 @@ public final class TaskProgress {
     /** Sets the wall-clock time, in milliseconds since 1970. */
     public void wallClock(long nowMs) {
         wallClockMs = nowMs;
-    }
-
-    /**
-     * Sets the position of the batch that is being processed. {@link RecordBatch#origin} is relative to {@code
-     * baseOffset}.
-     */
-    public void beginBatch(String topic, int partition, long baseOffset) {
-        this.topic = topic;
-        this.partition = partition;
-        this.baseOffset = baseOffset;
-        this.parentRecord = new ParentRecord("");
-    }
-
-    /** Returns the record from which the current records were derived; see {@link DerivedRecordNumbers}. */
-    public ParentRecord parentRecord() {
-        return parentRecord;
-    }
-
-    /** Sets the record from which all records are derived that are forwarded from now on. */
-    public void parentRecord(ParentRecord record) {
-        parentRecord = record;
-    }
-
-    /** Returns the batch that entered the task and is being processed. Null between batches. */
-    public @Nullable RecordBatch currentBatch() {
-        return currentBatch;
-    }
-
-    /** Sets the batch that entered the task. Null after it has been processed. */
-    public void currentBatch(@Nullable RecordBatch entered) {
-        currentBatch = entered;
-    }
-
-    /** Returns the topic of the current batch. */
-    public String topic() {
-        return topic;
-    }
-
-    /** Returns the partition of the current batch. */
-    public int partition() {
-        return partition;
-    }
-
-    /** Returns the offset of a row, or {@link #NONE} if the row came through an in-process repartition. */
-    public long offset(int origin) {
-        return baseOffset < 0 || origin < 0 ? NONE : baseOffset + origin;
     }
 
     /**
@@ -183,7 +123,7 @@ public final class TaskProgress {
         return droppedCount;
     }
 
-    /** Requests a commit after the current batch. */
+    /** Requests that the thread commits soon. */
     public void requestCommit() {
         isCommitRequested = true;
     }

@@ -7,6 +7,12 @@ public interface TaskThread {
     /** Returns the time of a monotonic clock in milliseconds. Its origin is arbitrary. */
     long nowMs();
 
+    /** Returns true if the thread has to return to its loop, so that work that can be continued later should stop. */
+    boolean isTurnOver();
+
+    /** Reports changes that a cache holds, because the next commit has to forward them. */
+    void onChangesCached(int count);
+
     /**
      * Wakes up the thread, so that it calls {@link DeferringOperator#forwardReady} soon. May be called by any thread.
      */

@@ -8,7 +8,7 @@ public final class UnreadableRecord extends RuntimeException {
 
     private final RuntimeException failure;
 
-    UnreadableRecord(Codec<?> serde, int bytes, RuntimeException failure) {
+    public UnreadableRecord(Codec<?> serde, int bytes, RuntimeException failure) {
         super(
                 bytes + " bytes cannot be read by "
                         + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Follows a source with watermarks. Forwards its records and tracks the latest timestamp of each topic. These
@@ -61,14 +62,16 @@ public final class WatermarkSource implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
+    public void process(Row in) {
         output.forward(in);
-        long latestMs = TaskProgress.NONE;
-        for (int row = 0; row < in.count(); row++) {
-            latestMs = Math.max(latestMs, in.timestampMs(row));
-        }
-        taskProgress.watermarks().onRecordsRead(taskProgress.topic(), latestMs, taskProgress.wallClockMs());
-        kept.putIfAbsent(taskProgress.topic(), TaskProgress.NONE);
+        String topic = Objects.requireNonNull(in.origin()).topic();
+        taskProgress.watermarks().onRecordsRead(topic, in.timestampMs(), taskProgress.wallClockMs());
+        kept.putIfAbsent(topic, TaskProgress.NONE);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 
     @Override

@@ -20,11 +20,6 @@ public final class WithoutFlush implements Operator {
             }
 
             @Override
-            public boolean needsExactStreamTime() {
-                return factory.needsExactStreamTime();
-            }
-
-            @Override
             public boolean runsUserCode() {
                 return factory.runsUserCode();
             }
@@ -37,7 +32,7 @@ public final class WithoutFlush implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
+    public void process(Row in) {
         operator.process(in);
     }
 
@@ -52,8 +47,8 @@ public final class WithoutFlush implements Operator {
     }
 
     @Override
-    public void afterFailure() {
-        operator.afterFailure();
+    public void readAhead(NextKeys keys) {
+        operator.readAhead(keys);
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.splashdam.engine.processor;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Punctuations;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.StoreExpiry;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
@@ -48,7 +49,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     private long timestampMs;
     private boolean isInRecord;
     private @Nullable Headers headers;
-    private int origin = OperatorFailure.NO_ORIGIN;
+    private @Nullable Origin origin;
 
     public OperatorProcessorContext(OperatorContext context) {
         this.context = context;
@@ -57,15 +58,15 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     }
 
     /** The user's code is given this row. */
-    public void begin(RecordBatch in, int row) {
+    public void begin(Row in) {
         isInRecord = true;
-        origin = in.origin(row);
-        timestampMs = in.timestampMs(row);
+        origin = in.origin();
+        timestampMs = in.timestampMs();
         for (int i = 0; i < direct.size(); i++) {
             direct.get(i).setCaller(this);
         }
         for (int i = 0; i < expiring.size(); i++) {
-            expiring.get(i).advanceTo(in.timestampMs(row));
+            expiring.get(i).advanceTo(in.timestampMs());
         }
     }
 
@@ -81,7 +82,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     void end() {
         headers = null;
         isInRecord = false;
-        origin = OperatorFailure.NO_ORIGIN;
+        origin = null;
     }
 
     /** A commit begins: entries that are over leave the stores. */
@@ -100,7 +101,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     @Override
     public <K, V> void forward(Record<K, V> record) {
-        output.forward(batch(record));
+        output.forward(row(record));
     }
 
     @Override
@@ -110,17 +111,16 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
             throw new StreamsException("Processor " + context.name() + " has no child " + childName + ", but "
                     + output.children() + "; name the child with Named.as");
         }
-        output.forward(batch(record), child);
+        output.forward(row(record), child);
     }
 
-    /** A batch of its own, since a child may make this processor forward again before it has returned. */
-    private RecordBatch batch(Record<?, ?> record) {
-        RecordBatch batch = new RecordBatch();
-        batch.keys().addObject(record.key());
-        batch.values().addObject(record.value());
-        batch.endRow(record.timestamp(), origin);
-        batch.setLastHeaders(List.of(record.headers().toArray()));
-        return batch;
+    private Row row(Record<?, ?> record) {
+        return new Row(
+                Field.of(record.key()),
+                Field.of(record.value()),
+                record.timestamp(),
+                List.of(record.headers().toArray()),
+                origin);
     }
 
     @Override
@@ -176,10 +176,8 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     @Override
     public Optional<RecordMetadata> recordMetadata() {
-        return isInRecord && origin != OperatorFailure.NO_ORIGIN
-                ? Optional.of(
-                        new SourcePosition(taskProgress.topic(), taskProgress.partition(), taskProgress.offset(origin)))
-                : Optional.empty();
+        return Optional.ofNullable(origin)
+                .map(at -> new SourcePosition(at.topic(), at.partition().partition(), at.offset()));
     }
 
     @Override

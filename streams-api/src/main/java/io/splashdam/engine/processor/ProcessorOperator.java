@@ -3,7 +3,7 @@ package io.splashdam.engine.processor;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.streams.processor.api.FixedKeyProcessor;
 import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
 import io.splashdam.streams.processor.api.InternalFixedKeyRecordFactory;
@@ -11,6 +11,7 @@ import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.processor.api.Record;
+import java.util.List;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** A user's processor as an operator. Owned by the task's thread. */
@@ -26,51 +27,34 @@ public final class ProcessorOperator implements Operator {
 
     @SuppressWarnings("unchecked") // as the user's topology says; a wrong one fails with the operator's name
     public static OperatorFactory of(ProcessorSupplier<?, ?, ?, ?> supplier) {
-        return factory(
-                context -> new ProcessorOperator(context, (Processor<Object, Object, Object, Object>) supplier.get()));
+        return context -> new ProcessorOperator(context, (Processor<Object, Object, Object, Object>) supplier.get());
     }
 
     @SuppressWarnings("unchecked")
     public static OperatorFactory of(FixedKeyProcessorSupplier<?, ?, ?> supplier) {
-        return factory(context -> {
+        return context -> {
             FixedKeyProcessor<Object, Object, Object> fixed =
                     (FixedKeyProcessor<Object, Object, Object>) supplier.get();
             return new ProcessorOperator(context, new FixedKeyAdapter(fixed));
-        });
-    }
-
-    private static OperatorFactory factory(OperatorFactory plain) {
-        return new OperatorFactory() {
-            @Override
-            public Operator create(OperatorContext context) {
-                return plain.create(context);
-            }
-
-            @Override
-            public boolean needsExactStreamTime() {
-                return true;
-            }
         };
     }
 
     @Override
-    public void process(RecordBatch in) {
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            context.begin(in, row);
-            try {
-                Record<Object, Object> record = record(in, row);
-                context.setHeaders(record.headers());
-                processor.process(record);
-            } finally {
-                context.end();
-            }
+    public void process(Row in) {
+        Record<Object, Object> record = record(in);
+        context.begin(in);
+        context.setHeaders(record.headers());
+        try {
+            processor.process(record);
+        } finally {
+            context.end();
         }
+        // As in Kafka Streams, the siblings of a processor see its changes of the headers.
+        in.setHeaders(List.of(record.headers().toArray()));
     }
 
-    static Record<Object, Object> record(RecordBatch in, int row) {
-        return new Record<>(
-                in.keys().get(row), in.values().get(row), in.timestampMs(row), new RecordHeaders(in.headers(row)));
+    static Record<Object, Object> record(Row in) {
+        return new Record<>(in.key().get(), in.value().get(), in.timestampMs(), new RecordHeaders(in.headers()));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.splashdam.engine.processor;
 
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.table.ValueTransform;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.StreamsException;
@@ -47,8 +47,8 @@ public final class TransformerContext implements ProcessorContext {
             transformer.init(context);
             return new ValueTransform() {
                 @Override
-                public void begin(RecordBatch in, int row) {
-                    context.begin(in, row);
+                public void begin(Row in) {
+                    context.begin(in);
                 }
 
                 @Override
@@ -75,17 +75,17 @@ public final class TransformerContext implements ProcessorContext {
         };
     }
 
-    /** Returns a context whose current record is a row of a batch. */
-    public static ProcessorContext at(OperatorContext operator, RecordBatch in, int row) {
+    /** Returns a context whose current record is {@code in}. */
+    public static ProcessorContext at(OperatorContext operator, Row in) {
         TransformerContext context = new TransformerContext(new OperatorProcessorContext(operator));
-        context.begin(in, row);
+        context.begin(in);
         return context;
     }
 
-    private void begin(RecordBatch in, int row) {
-        context.begin(in, row);
-        headers = new RecordHeaders(in.headers(row));
-        timestampMs = in.timestampMs(row);
+    private void begin(Row in) {
+        context.begin(in);
+        headers = new RecordHeaders(in.headers());
+        timestampMs = in.timestampMs();
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.splashdam.engine.processor;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
+import io.splashdam.streams.processor.api.ProcessorWrapper;
 import io.splashdam.streams.processor.api.Record;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an operator of the DSL inside the processor of a {@link ProcessorWrapper}, one record at a time.
+ * Runs an operator of the DSL inside the processor of a {@link ProcessorWrapper}.
  *
  * <pre>
  *   row ─► wrapper's processor ─► OperatorAsProcessor ─► operator ─► its output, intercepted ─┐
@@ -27,13 +27,16 @@ final class WrappedOperator implements Operator {
     private final Output output;
     private final Operator operator;
     private final Operator wrapper;
-    private final RecordBatch entering = new RecordBatch();
-    private final RecordBatch leaving = new RecordBatch();
+
+    /** The record that the wrapper is processing, and the one that the operator is forwarding through the wrapper. */
+    private @Nullable Row entering;
+
+    private @Nullable Row leaving;
 
     /** Passes a record to the context that the wrapper has provided. Null if it does not use the operator. */
     private @Nullable BiConsumer<Record<Object, Object>, @Nullable String> forwarder;
 
-    /** True if a forwarded batch comes from the operator, and false if it comes from the wrapper. */
+    /** True if a forwarded record comes from the operator, and false if it comes from the wrapper. */
     private boolean isInOperator;
 
     WrappedOperator(OperatorContext context, Operator operator, OperatorFactory wrapper) {
@@ -48,59 +51,49 @@ final class WrappedOperator implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            entering.viewRow(in, row);
-            try {
-                wrapper.process(entering);
-            } finally {
-                entering.clear();
-            }
+    public void process(Row in) {
+        entering = in;
+        try {
+            wrapper.process(in);
+        } finally {
+            entering = null;
         }
     }
 
     /** Processes a record that the wrapper has passed on. */
     void process(Record<?, ?> record) {
-        RecordBatch batch = asChange(record, entering);
-        run(() -> operator.process(batch));
+        Row row = asChange(record, entering);
+        run(() -> operator.process(row));
     }
 
-    private void intercept(RecordBatch batch, int child) {
+    private void intercept(Row row, int child) {
         BiConsumer<Record<Object, Object>, @Nullable String> toWrapper = forwarder;
         if (!isInOperator || toWrapper == null) {
-            output.deliver(leaving.count() == 0 ? batch : asChange(ProcessorOperator.record(batch, 0), leaving), child);
+            output.deliver(leaving == null ? row : asChange(ProcessorOperator.record(row), leaving), child);
             return;
         }
         isInOperator = false;
+        leaving = row;
         try {
-            for (int row = 0; row < batch.count(); row++) {
-                leaving.viewRow(batch, row);
-                toWrapper.accept(
-                        ProcessorOperator.record(batch, row),
-                        child == Output.ALL_CHILDREN ? null : output.children().get(child));
-            }
+            toWrapper.accept(
+                    ProcessorOperator.record(row),
+                    child == Output.ALL_CHILDREN ? null : output.children().get(child));
         } finally {
-            leaving.clear();
+            leaving = null;
             isInOperator = true;
         }
     }
 
-    /** Returns a record as a batch, with what the record lacks of the row in {@code original}, if there is one. */
-    private static RecordBatch asChange(Record<?, ?> record, RecordBatch original) {
-        RecordBatch batch = new RecordBatch();
-        batch.keys().addObject(record.key());
-        batch.values().addObject(record.value());
-        batch.endRow(record.timestamp(), original.count() == 0 ? OperatorFailure.NO_ORIGIN : original.origin(0));
-        batch.setLastHeaders(List.of(record.headers().toArray()));
-        Column old = original.oldValues();
-        if (old != null) {
-            batch.beginOldValues().addObject(old.get(0));
-        }
-        if (original.isSuperseded(0)) {
-            batch.markLastSuperseded();
-        }
-        return batch;
+    /** Returns a record as a row, with what the record lacks of {@code original}, if there is one. */
+    private static Row asChange(Record<?, ?> record, @Nullable Row original) {
+        return new Row(
+                Field.of(record.key()),
+                Field.of(record.value()),
+                original == null ? null : original.oldValue(),
+                record.timestamp(),
+                List.of(record.headers().toArray()),
+                original == null ? null : original.origin(),
+                original != null && original.isSuperseded());
     }
 
     private void run(Runnable call) {
@@ -118,11 +111,6 @@ final class WrappedOperator implements Operator {
         } finally {
             isInOperator = wasInOperator;
         }
-    }
-
-    @Override
-    public void afterFailure() {
-        run(operator::afterFailure);
     }
 
     @Override

@@ -83,20 +83,25 @@ final class CommitCycle {
         return pending != null && pending.isComplete();
     }
 
-    /**
-     * Begins a commit. No other commit may be pending. Records that are processed from now on belong to the next
-     * commit.
-     *
-     * @param hasRead false if nothing has been read since the last commit, so that the offsets are unchanged
-     * @return the number of changes written to changelogs
-     */
-    long begin(Map<TopicPartition, Long> nextOffsets, boolean hasRead, Runnable onCompletion) {
+    /** Forwards what the operators have held back until the commit, upstream operators first. */
+    void flush() {
         for (int stage = 0; stage < flushStages; stage++) {
             for (Task task : tasks) {
                 task.flush(stage);
                 drainLocalPartitions.run();
             }
         }
+    }
+
+    /**
+     * Begins a commit after {@link #flush}. No other commit may be pending. Records that are processed from now on belong to the next
+     * commit.
+     *
+     * @param hasRead false if nothing has been read since the last commit, so that the offsets are unchanged
+     * @return the number of changes written to changelogs
+     */
+    long begin(Map<TopicPartition, Long> nextOffsets, boolean hasRead, Runnable onCompletion) {
+
         long changes = 0;
         for (Task task : tasks) {
             changes += task.writeChangelogs();

@@ -1,31 +1,25 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.task.Task;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
 /**
  * Tracks the records that the tasks of an engine hold while asynchronous calls are pending. A commit waits for these
- * records, and a task that holds too many receives no more input.
+ * records.
  *
  * <p>Owned by the engine's thread.
  */
 final class DeferredWork {
-    private final WakeupSignal wakeupSignal = new WakeupSignal();
+    private final Turn turn;
     private List<Task> tasks = List.of();
 
-    WakeupSignal wakeupSignal() {
-        return wakeupSignal;
+    DeferredWork(Turn turn) {
+        this.turn = turn;
     }
 
     void tasks(Collection<Task> all) {
         tasks = all.stream().filter(Task::hasDeferringOperators).toList();
-    }
-
-    /** Returns true if at least one task has operators that can hold records. */
-    boolean isUsed() {
-        return !tasks.isEmpty();
     }
 
     boolean isEmpty() {
@@ -37,16 +31,9 @@ final class DeferredWork {
         return true;
     }
 
-    /** Returns the tasks that should receive no more records for now. */
-    List<Task> saturated() {
-        List<Task> saturated = List.of();
-        for (Task task : tasks) {
-            if (task.isSaturated()) {
-                saturated = saturated.isEmpty() ? new ArrayList<>() : saturated;
-                saturated.add(task);
-            }
-        }
-        return saturated;
+    /** Returns true if at least one task has operators that can hold records. */
+    boolean isUsed() {
+        return !tasks.isEmpty();
     }
 
     /** Forwards the records whose calls have completed. */
@@ -67,7 +54,7 @@ final class DeferredWork {
     void awaitAll(Runnable drainLocalPartitions) {
         forwardReady(drainLocalPartitions);
         while (!isEmpty()) {
-            wakeupSignal.await(nextDueMs());
+            turn.await(nextDueMs());
             forwardReady(drainLocalPartitions);
         }
     }
@@ -77,7 +64,7 @@ final class DeferredWork {
      * woken up.
      */
     long dueInMs() {
-        return tasks.isEmpty() ? Long.MAX_VALUE : Math.max(0, nextDueMs() - wakeupSignal.nowMs());
+        return tasks.isEmpty() ? Long.MAX_VALUE : Math.max(0, nextDueMs() - turn.nowMs());
     }
 
     private long nextDueMs() {

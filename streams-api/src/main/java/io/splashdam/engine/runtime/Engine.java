@@ -42,6 +42,7 @@ public final class Engine implements AutoCloseable {
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
     private final CommitCycle commitCycle;
     private volatile long unflushedChanges;
+    private boolean hasCommitted;
     /**
      * The next offsets of a group member's partitions. Every commit of a member contains at least these, so that the
      * group coordinator can reject the commit of a former member.
@@ -141,57 +142,31 @@ public final class Engine implements AutoCloseable {
 
     /**
      * Lets up to {@code count} more threads run the stateless tasks before a repartitioning in memory (ADR 57). Must be
-     * called directly after {@link #start}. The caller then has to {@linkplain #deliverOldest deliver} their results.
+     * called directly after {@link #start}.
      */
     public void startWorkers(int count) {
         taskRunner.startWorkers(count);
     }
 
-    /**
-     * Discards the batches that have not been delivered, and waits until the workers have ended. The engine can then
-     * only be closed, which includes this step.
-     */
+    /** Waits until the workers have ended. Only the records that they have computed can then be processed. */
     public void stopWorkers() {
-        taskRunner.stopWorkers();
-    }
-
-    /** Returns true if batches have been passed to workers. Commits do not contain them until they are delivered. */
-    public boolean hasUndelivered() {
-        return taskRunner.hasUndelivered();
+        taskRunner.flow().stopWorkers();
     }
 
     /**
-     * Waits for the results of the oldest batch that has been passed to workers, and processes them. Requires {@link
-     * #hasUndelivered}.
+     * Stops the workers, and processes what they have computed, so that no function is called again for these records.
+     * Other records are not processed any more.
      *
      * @throws ProcessingFailure if the user's code throws an exception
      */
-    public void deliverOldest() {
-        taskRunner.deliverOldest();
-    }
-
-    /**
-     * Delivers all batches like {@link #deliverOldest}. Commits whenever the engine {@linkplain #isFull is full}, because
-     * their results together may exceed the size of a transaction.
-     *
-     * @throws ProcessingFailure if the user's code throws an exception
-     */
-    public void deliverAll() {
-        while (hasUndelivered()) {
-            deliverOldest();
-            commitIfFull();
+    void finishWorkers() {
+        stopWorkers();
+        while (hasNext()) {
+            processTurn();
+            if (pressure() != CommitSchedule.Pressure.NONE || hasPendingAsyncCalls()) {
+                commit();
+            }
         }
-    }
-
-    private void commitIfFull() {
-        if (isFull() || isSaturated()) {
-            commit();
-        }
-    }
-
-    /** Returns true if a task holds so many asynchronous calls that it should receive no more records. */
-    boolean isSaturated() {
-        return !taskRunner.deferred().saturated().isEmpty();
     }
 
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
@@ -295,42 +270,49 @@ public final class Engine implements AutoCloseable {
         }
     }
 
+    /** Adds a copy of a batch to the queue of its partition. */
+    public void add(SourceBatch batch) {
+        taskRunner.flow().add(batch);
+    }
+
+    /** Returns true if records have been added and not processed. */
+    boolean hasQueued() {
+        return taskRunner.flow().hasQueued();
+    }
+
+    /** Returns true if {@link #processTurn} would process a record. */
+    boolean hasNext() {
+        return taskRunner.hasNext();
+    }
+
     /**
-     * Processes records of a partition. If their task reads several partitions, records are ordered by timestamp, and
-     * some of them may be held until {@link #processWaiting} is called.
+     * Processes queued records for a short time, the oldest first. Returns their number.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public int processTurn() {
+        return taskRunner.processTurn();
+    }
+
+    /**
+     * Processes all records of a batch. This is for callers without a {@link StreamThread}, such as test drivers.
      *
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public void process(SourceBatch batch) {
-        if (hasUndelivered() && !taskRunner.isForWorkers(batch.partition())) {
-            // Downstream tasks receive their records in the same order as without workers.
-            deliverAll();
-        }
-        taskRunner.process(batch);
-        while (taskRunner.areWorkersFull()) {
-            commitIfFull();
-            deliverOldest();
-        }
+        add(batch);
+        processQueued();
     }
 
-    /**
-     * Processes all held records without waiting for older records of other partitions. Called when no more records can
-     * be read for now.
-     *
-     * @throws ProcessingFailure if the user's code throws an exception
-     */
-    public void processWaiting() {
-        taskRunner.processWaiting();
-    }
-
-    /**
-     * Processes records like {@link #processWaiting}, but only for tasks whose other partitions have held records or
-     * are known to have no more. A busy partition of one task therefore does not delay other tasks.
-     *
-     * @throws ProcessingFailure if the user's code throws an exception
-     */
-    public void processReady() {
-        taskRunner.processReady();
+    /** Processes all queued records like {@link #process}. */
+    public void processQueued() {
+        while (hasQueued()) {
+            if (processTurn() == 0 && hasQueued()) {
+                // The records wait for asynchronous calls or for a worker.
+                taskRunner.turn().await(taskRunner.turn().nowMs() + Math.min(asyncDueInMs(), Turn.DURATION_MS));
+                forwardAsyncResults();
+            }
+        }
     }
 
     /**
@@ -340,14 +322,14 @@ public final class Engine implements AutoCloseable {
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public boolean endInput(int subTopology, String node) {
-        deliverAll();
         commitIfNeeded();
         boolean hasChanged = taskRunner.endInput(subTopology, node);
         commitIfNeeded();
         return hasChanged;
     }
 
-    private void commitIfNeeded() {
+    /** Commits if there is something to commit, and waits for a pending commit otherwise. */
+    void commitIfNeeded() {
         if (taskRunner.hasUncommitted()) {
             commit();
         } else {
@@ -356,16 +338,19 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Sets the source that reports whether a partition has been read to its end. A partition that has not is slow, not
-     * idle. Must be called before the first record is processed.
+     * Connects the engine to its thread. Must be called before the first task is created.
+     *
+     * @param source reports whether a partition has been read to its end, and is woken up when there are results of
+     *     asynchronous calls or workers
+     * @param cacheLimit limits the changes that caches hold until a commit
      */
-    public void setSource(RecordSource source) {
-        taskRunner.setSource(source);
+    void attach(RecordSource source, WorkLimit cacheLimit) {
+        taskRunner.attach(source, cacheLimit);
     }
 
-    /** Returns true if records are held until older records of other partitions arrive. */
-    public boolean hasWaiting() {
-        return taskRunner.hasWaiting();
+    /** Returns how long the flush of a commit may take, in milliseconds. */
+    long flushBudgetMs(long commitIntervalMs) {
+        return config.flushBudgetMs(commitIntervalMs);
     }
 
     /**
@@ -377,14 +362,6 @@ public final class Engine implements AutoCloseable {
      */
     public boolean punctuate(long nowMs) {
         return taskRunner.punctuate(nowMs);
-    }
-
-    /**
-     * Sets a callback that wakes up the engine's thread when an asynchronous call has completed. The callback may be
-     * called by any thread.
-     */
-    public void setAsyncCallback(Runnable wakeup) {
-        taskRunner.deferred().wakeupSignal().setCallback(wakeup);
     }
 
     /**
@@ -406,14 +383,9 @@ public final class Engine implements AutoCloseable {
         return taskRunner.deferred().dueInMs();
     }
 
-    /**
-     * Returns the partitions from which no more records should be read for now, because their tasks have too many
-     * pending asynchronous calls.
-     *
-     * @param isAll true to return all partitions, so that the pending calls can complete
-     */
-    public Set<TopicPartition> partitionsToPause(boolean isAll) {
-        return isAll ? Set.copyOf(taskRunner.inputs()) : taskRunner.saturatedInputs();
+    /** Returns the partitions from which no more records should be read for now, because their queues are full. */
+    Set<TopicPartition> partitionsToPause() {
+        return taskRunner.flow().fullPartitions();
     }
 
     /** Returns true if there is something to commit. */
@@ -421,32 +393,14 @@ public final class Engine implements AutoCloseable {
         return taskRunner.hasUncommitted();
     }
 
-    /**
-     * Returns true if a commit should begin early, because the outputs or the stores have reached their memory limit.
-     */
-    public boolean isFull() {
-        return areOutputsFull() || areStoresFull();
-    }
-
-    /**
-     * Returns true if a commit should begin because the outputs have reached their memory limit. Processing can
-     * continue during this commit, because later outputs have a buffer of their own.
-     */
-    public boolean areOutputsFull() {
-        return transaction.bufferedBytes() > config.maxCommitBytes();
-    }
-
-    /**
-     * Returns true if the thread should commit and wait for the result, because stores can free memory only after a
-     * commit, or because an operator requested a commit.
-     */
-    public boolean areStoresFull() {
-        for (Task task : commitCycle.tasks()) {
-            if (task.isFull()) {
-                return true;
-            }
+    /** Returns whether a limit requires an early commit. */
+    CommitSchedule.Pressure pressure() {
+        if (taskRunner.flow().areStoresFull() || commitCycle.tasks().stream().anyMatch(Task::isCommitRequested)) {
+            return CommitSchedule.Pressure.COMMIT;
         }
-        return false;
+        boolean isFull = transaction.bufferedBytes() > config.maxCommitBytes()
+                || taskRunner.turn().cacheRoom() <= 0;
+        return isFull ? CommitSchedule.Pressure.BEGIN_COMMIT : CommitSchedule.Pressure.NONE;
     }
 
     /**
@@ -470,9 +424,10 @@ public final class Engine implements AutoCloseable {
      */
     public void beginCommit(Runnable onCompletion) {
         finishCommit();
-        Map<TopicPartition, Long> nextOffsets = taskRunner.nextOffsets();
+        Map<TopicPartition, Long> nextOffsets = taskRunner.flow().nextOffsets();
         try {
             taskRunner.drainWithWatermarks();
+            taskRunner.turn().flush(commitCycle::flush);
             boolean hasRead = !nextOffsets.isEmpty();
             if (!hasRead) {
                 nextOffsets.putAll(positions);
@@ -483,7 +438,7 @@ public final class Engine implements AutoCloseable {
             initialOffsets.clear();
             unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
         } catch (OperatorFailure e) {
-            throw TaskRunner.isLogFailure(e) ? (RuntimeException) e.getCause() : ProcessingFailure.duringCommit(e);
+            throw ProcessingFailure.of(e, ProcessingFailure.IN_COMMIT);
         }
         committing.putAll(nextOffsets);
         taskRunner.onCommitBegun();
@@ -497,9 +452,16 @@ public final class Engine implements AutoCloseable {
         return commitCycle.isPending();
     }
 
-    /** Returns true if a commit is pending and {@link #finishCommit} would not have to wait for it. */
-    public boolean isCommitComplete() {
-        return commitCycle.isComplete();
+    /** Returns true if a commit of this engine has succeeded. */
+    boolean hasCommitted() {
+        return hasCommitted;
+    }
+
+    /** Finishes a pending commit if that is possible without waiting. */
+    public void finishCommitIfComplete() {
+        if (commitCycle.isComplete()) {
+            finishCommit();
+        }
     }
 
     /** Waits until the pending commit is durable. Returns at once if there is none. */
@@ -508,6 +470,7 @@ public final class Engine implements AutoCloseable {
             commitCycle.finish(taskRunner.nowMs());
             repartitionPurge.committed(committing, taskRunner.nowMs());
             committing.clear();
+            hasCommitted = true;
         }
     }
 

@@ -6,8 +6,10 @@ import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.own.StoreEnvironment;
 import io.splashdam.engine.stores.own.TaskBackends;
 import io.splashdam.engine.task.DefaultSerdes;
+import io.splashdam.engine.task.LocalPartitions;
 import io.splashdam.engine.task.Task;
 import io.splashdam.engine.task.TaskBuilder;
+import io.splashdam.engine.task.TaskInput;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.KeyValueStore;
@@ -166,13 +168,13 @@ public final class GlobalStores implements AutoCloseable {
                     handlers,
                     metrics,
                     false,
-                    Map.of(),
+                    new LocalPartitions(),
                     topic -> topic,
                     name -> name,
                     name -> null,
                     () -> opener.directory(id).toFile(),
                     nowMs,
-                    new WakeupSignal());
+                    new Turn());
             Task task = new TaskBuilder(topology, part, 0, environment).build(stores);
             return new FilledStore(task, stores, spec.name(), positions);
         } catch (RuntimeException e) {
@@ -243,10 +245,18 @@ public final class GlobalStores implements AutoCloseable {
         }
         try {
             store.task().advanceWallClock(nowMs);
-            store.task().extractTimes(partition.topic(), partition.partition(), batch.baseOffset(), batch.records());
-            store.task().process(partition.topic(), partition.partition(), batch.baseOffset(), batch.records());
+            TaskInput input = store.task().source(partition.topic());
+            for (int row = 0; row < batch.records().count(); row++) {
+                input.read(batch.records(), row, partition, batch.offset(row));
+                input.process();
+            }
+            if (batch.records().count() > 0) {
+                store.task()
+                        .position()
+                        .onProcessed(partition, batch.offset(batch.records().count() - 1));
+            }
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.during(batch, e);
+            throw ProcessingFailure.of(e, ProcessingFailure.IN_PUNCTUATION);
         }
         store.position(partition.partition(), batch.nextOffset(), nowMs);
         Long end = unreachedEnds.get(partition);

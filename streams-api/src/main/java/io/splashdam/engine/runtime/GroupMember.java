@@ -81,12 +81,6 @@ public interface GroupMember extends RecordSource {
     boolean canCommit();
 
     /**
-     * Pauses or resumes reading. While it is paused, {@link #poll} returns no new records but keeps the membership
-     * alive.
-     */
-    void pause(boolean isOn);
-
-    /**
      * Leaves the group, so that other members get the tasks of this one at once. Must be called before {@link #close}.
      */
     void leave();

@@ -169,19 +169,9 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     }
 
     @Override
-    public boolean isMember() {
-        return true;
-    }
-
-    @Override
     public boolean canCommit() {
         // The member may have been removed and have joined again during the same poll.
         return lost == null && member.canCommit();
-    }
-
-    @Override
-    public void pause(boolean isOn) {
-        member.pause(isOn);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.streams.errors.StreamsException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,55 +12,29 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessingFailure extends StreamsException {
     private static final long serialVersionUID = 1L;
 
+    static final String OF_RECORD = "A record without an offset";
+    static final String IN_COMMIT = "While forwarding the changes of a commit";
+    static final String IN_PUNCTUATION = "In a punctuation";
+
     private ProcessingFailure(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
-    static ProcessingFailure during(SourceBatch batch, OperatorFailure failure) {
-        if (failure.record() != null) {
-            return ofRecord(failure);
+    /**
+     * Returns the exception with which the thread stops or starts again: that of the log if an operator could not access
+     * it, and otherwise one that names the record and the operator.
+     *
+     * @param otherwise describes the place if the record's position is unknown
+     */
+    static RuntimeException of(OperatorFailure failure, String otherwise) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof LogAccessFailure || cause instanceof CommitFailure) {
+            return (RuntimeException) cause;
         }
-        String where = failure.origin() == OperatorFailure.NO_ORIGIN
-                ? "offsets " + batch.baseOffset() + " to " + (batch.nextOffset() - 1)
-                : "offset " + (batch.baseOffset() + failure.origin());
-        return new ProcessingFailure(
-                "Topic " + batch.partition().topic() + ", partition "
-                        + batch.partition().partition() + ", " + where + ", operator " + failure.operator() + ": "
-                        + failure.getCause() + hint(failure.getCause()),
-                failure.getCause());
-    }
-
-    /** Returns the failure of a record that had been held back and was forwarded later. */
-    static ProcessingFailure ofRecord(OperatorFailure failure) {
-        String record = failure.record() == null ? "A record without an offset" : failure.record();
-        return new ProcessingFailure(
-                record + ", operator " + failure.operator() + ": " + failure.getCause() + hint(failure.getCause()),
-                failure.getCause());
-    }
-
-    static ProcessingFailure duringCommit(OperatorFailure failure) {
-        if (failure.record() != null) {
-            return ofRecord(failure);
-        }
-        return new ProcessingFailure(
-                "While forwarding the changes of a commit, operator " + failure.operator() + ": " + failure.getCause()
-                        + hint(failure.getCause()),
-                failure.getCause());
-    }
-
-    static ProcessingFailure duringPunctuation(OperatorFailure failure) {
-        if (failure.record() != null) {
-            return ofRecord(failure);
-        }
-        return new ProcessingFailure(
-                "In a punctuation, operator " + failure.operator() + ": " + failure.getCause()
-                        + hint(failure.getCause()),
-                failure.getCause());
-    }
-
-    private static String hint(@Nullable Throwable cause) {
-        return cause instanceof ClassCastException
+        String hint = cause instanceof ClassCastException
                 ? " (is the serde of this operator's key or value the right one?)"
                 : "";
+        String place = Objects.requireNonNullElse(failure.record(), otherwise);
+        return new ProcessingFailure(place + ", operator " + failure.operator() + ": " + cause + hint, cause);
     }
 }

@@ -19,22 +19,16 @@ public interface RecordSource extends AutoCloseable {
     @Nullable
     SourceBatch poll(long timeoutMs);
 
-    /**
-     * Returns false if the log may have records of an assigned partition that have not been returned yet. If records
-     * are ordered by timestamp, other partitions wait for them (KIP-695). Called after a {@link #poll} that returned
-     * null.
-     */
-    default boolean isCaughtUp() {
-        return true;
+    /** Returns true if the next {@link #poll} returns records that the source holds already, without asking the log. */
+    default boolean hasFetched() {
+        return false;
     }
 
     /**
-     * Returns false if a partition may have records that have not been returned yet. Must be called by the polling
-     * thread.
+     * Returns false if the log may have records of a partition that have not been returned yet. If records are ordered by
+     * timestamp, other partitions wait for them (KIP-695).
      */
-    default boolean isReadToEnd(TopicPartition partition) {
-        return isCaughtUp();
-    }
+    boolean isReadToEnd(TopicPartition partition);
 
     /**
      * Tests for the end of a partition like {@link #isReadToEnd}, but checks the current state of the log instead of

@@ -2,7 +2,6 @@ package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.metrics.TaskMetrics;
-import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.task.Task;
 import io.splashdam.engine.topology.SubTopology;
 import java.util.HashMap;
@@ -29,22 +28,11 @@ final class RunnerMetrics {
         }
     }
 
-    void consumed(Task task, SourceBatch batch, long nowMs) {
-        TaskMetrics recorded = byTask.get(task);
-        RecordBatch records = batch.records();
-        if (recorded == null || records.count() == 0) {
-            return;
+    void consumed(InputQueue queue, InputProgress progress, long nowMs) {
+        TaskMetrics recorded = byTask.get(queue.task());
+        if (recorded != null) {
+            progress.report(recorded, queue.partition().topic(), nowMs);
         }
-        long minMs = Long.MAX_VALUE;
-        long maxMs = Long.MIN_VALUE;
-        double sumMs = 0;
-        for (int row = 0; row < records.count(); row++) {
-            long ageMs = nowMs - records.timestampMs(row);
-            minMs = Math.min(minMs, ageMs);
-            maxMs = Math.max(maxMs, ageMs);
-            sumMs += (double) ageMs;
-        }
-        recorded.consumed(batch.partition().topic(), records.count(), minMs, sumMs / records.count(), maxMs);
     }
 
     void updateDropped() {

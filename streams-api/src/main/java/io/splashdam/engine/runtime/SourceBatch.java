@@ -1,7 +1,6 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Column;
 import io.splashdam.engine.operator.RecordBatch;
 
 /**
@@ -11,11 +10,20 @@ import io.splashdam.engine.operator.RecordBatch;
  * is its offset relative to {@link #baseOffset}.
  */
 public final class SourceBatch {
-    private final RecordBatch records = new RecordBatch();
+    private final RecordBatch records;
     private TopicPartition partition = new TopicPartition("", -1);
     private long baseOffset;
     private long nextOffset;
     private long bytes;
+
+    /** Creates an empty batch. */
+    public SourceBatch() {
+        this(new RecordBatch());
+    }
+
+    private SourceBatch(RecordBatch records) {
+        this.records = records;
+    }
 
     /** Clears the batch and prepares it for records of {@code partition} from {@code baseOffset}. */
     public RecordBatch begin(TopicPartition partition, long baseOffset) {
@@ -38,24 +46,18 @@ public final class SourceBatch {
         this.bytes = bytes;
     }
 
-    /** Replaces the content with a copy of another batch, which must hold its keys and values as bytes. */
-    void copyFrom(SourceBatch read) {
-        RecordBatch from = read.records;
-        begin(read.partition, read.baseOffset);
-        for (int row = 0; row < from.count(); row++) {
-            copy(from.keys(), row, records.keys());
-            copy(from.values(), row, records.values());
-            records.endRowLike(from, row);
-        }
-        end(read.nextOffset, read.bytes);
+    /** Returns a copy that stays valid when the source reuses this batch. */
+    SourceBatch copy() {
+        SourceBatch copy = new SourceBatch(records.copy());
+        copy.partition = partition;
+        copy.baseOffset = baseOffset;
+        copy.end(nextOffset, bytes);
+        return copy;
     }
 
-    private static void copy(Column from, int row, Column into) {
-        if (from.length(row) < 0) {
-            into.addNull();
-        } else {
-            into.addBytes(from.bytes(), from.at(row), from.length(row));
-        }
+    /** Returns the offset of a row, or {@link #nextOffset} if the index is the number of rows. */
+    long offset(int index) {
+        return index < records.count() ? baseOffset + records.origin(index) : nextOffset;
     }
 
     /** Returns the partition from which the records were read. */

@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StreamThread {
     private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
-    private static final long IDLE_POLL_MS = 100;
 
     /** The maximum number of consecutive failures before the application stops. */
     private static final int MAX_FAILURES_IN_A_ROW = 5;
@@ -42,7 +41,9 @@ public final class StreamThread {
      */
     private static final long FENCED_AGAIN_MS = 30_000;
 
-    private static final long IDLE_NS = IDLE_POLL_MS * 1_000_000;
+    /** The changes that caches may hold until the first commit has shown how long their functions take. */
+    private static final int FIRST_CACHED_CHANGES = 32;
+
     private static final long REPLACE_DELAY_NS = 100_000_000;
 
     private static final long DROPPED_LOG_INTERVAL_MS = 10_000;
@@ -53,6 +54,10 @@ public final class StreamThread {
     private final InstantSource clock;
     private final Listener listener;
     private final AppMetrics appMetrics;
+
+    /** Outlives the engines, because a flush that is too long for its transaction makes an engine fail. */
+    private final WorkLimit cacheLimit;
+
     private final Thread thread;
     private final EngineRequests mailbox = new EngineRequests(() -> this.engine);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -62,7 +67,6 @@ public final class StreamThread {
     private volatile Engine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
-    private boolean isWaitingForAsyncCalls;
     private int failuresInARow;
     private long fencingIsFatalUntilMs = Long.MIN_VALUE;
     private long loggedDroppedCount;
@@ -122,6 +126,8 @@ public final class StreamThread {
         this.idleCommitIntervalMs = idleCommitIntervalMs;
         this.clock = clock;
         this.appMetrics = appMetrics;
+        this.cacheLimit =
+                new WorkLimit(engine.flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
         this.listener = listener;
         this.thread = new Thread(this::run, name);
     }
@@ -175,13 +181,12 @@ public final class StreamThread {
      */
     private boolean runUntilClosed() {
         try {
-            engine.setSource(source);
+            engine.attach(source, cacheLimit);
             engine.punctuate(clock.millis());
-            engine.setAsyncCallback(source::wakeup);
             tasks.start();
             loop();
-            engine.deliverAll();
-            commit();
+            engine.finishWorkers();
+            engine.commitIfNeeded();
             if (!isClosing) {
                 log.info("{}: the source topics have changed; the tasks are created again", thread.getName());
                 return false;
@@ -208,7 +213,7 @@ public final class StreamThread {
             if (!(e instanceof CommitFailure) && !DamagedStateException.isCauseOf(e)) {
                 throw e;
             }
-            failuresInARow++;
+            failuresInARow = engine.hasCommitted() ? 1 : failuresInARow + 1;
             if (failuresInARow > MAX_FAILURES_IN_A_ROW) {
                 throw e;
             }
@@ -254,7 +259,8 @@ public final class StreamThread {
     }
 
     private void loop() {
-        CommitSchedule times = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
+        CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
+        WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics);
         while (!isClosing && !(tasks.isOutdated() && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
@@ -262,78 +268,24 @@ public final class StreamThread {
             mailbox.executeAll();
             writeStoresIfRequested();
             endInputIfRequested();
-            finishCommitIfComplete();
+            engine.finishCommitIfComplete();
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
-                if (isRunningAllTasks) {
-                    // The failures were caused by a takeover.
-                    failuresInARow = 0;
-                }
-                // The tasks get this time when they start.
-                engine.punctuate(clock.millis());
-                LockSupport.parkNanos(this, IDLE_NS);
-                continue;
-            }
-            if (isPaused && !tasks.isMember()) {
-                engine.deliverAll();
-                commit();
-                LockSupport.parkNanos(this, IDLE_NS);
-                continue;
-            }
-            long nowMs = clock.millis();
-            metrics.begin();
-            if (!isPaused && engine.punctuate(nowMs)) {
-                metrics.punctuated();
-            }
-            boolean mayCommit = tasks.canCommit();
-            tasks.pause(isPaused || !mayCommit && engine.isFull());
-            source.pause(engine.partitionsToPause(isWaitingForAsyncCalls));
-            boolean mayWait = engine.hasUncommitted() && mayCommit && !isPaused && !isWaitingForAsyncCalls;
-            long waitMs = mayWait
-                    ? times.waitMs(nowMs, engine.isCommitting() || engine.hasPendingAsyncCalls())
-                    : IDLE_POLL_MS;
-            waitMs = Math.min(waitMs, engine.asyncDueInMs());
-            boolean mayDeliver = engine.hasUndelivered() && !isWaitingForAsyncCalls && !engine.isSaturated();
-            boolean isNextKnown = mayDeliver || engine.hasWaiting() && source.isCaughtUp();
-            SourceBatch batch = source.poll(isNextKnown ? 0 : Math.min(waitMs, IDLE_POLL_MS));
-            int records = batch == null ? 0 : batch.records().count();
-            metrics.polled(records);
-            if (batch != null) {
-                engine.process(batch);
-                engine.processReady();
-                metrics.processed(records);
-            } else if (mayDeliver) {
-                engine.deliverOldest();
-            } else if (engine.hasWaiting() && source.isCaughtUp()) {
-                engine.processWaiting();
-            }
-            nowMs = clock.millis();
-            if (!tasks.canCommit()) {
-                // The group is rebalancing.
-                continue;
-            }
-            boolean mustWait = engine.areStoresFull();
-            boolean isDrained = batch == null && !engine.hasPendingAsyncCalls() && !engine.hasUndelivered();
-            boolean isDue = mustWait
-                    || engine.areOutputsFull()
-                    || engine.hasUncommitted() && times.isDue(nowMs, isDrained, engine.isCommitting());
-            // While asynchronous calls are pending, no more records are read. The commit begins when the calls have
-            // completed.
-            isWaitingForAsyncCalls = isDue && engine.hasPendingAsyncCalls();
-            if (isWaitingForAsyncCalls) {
-                continue;
-            }
-            if (mustWait) {
-                commit();
-                times.began(nowMs);
-                metrics.committed();
-            } else if (isDue) {
-                engine.beginCommit(source::wakeup);
-                failuresInARow = engine.isCommitting() ? failuresInARow : 0;
-                times.began(nowMs);
-                metrics.committed();
+                standBy();
+            } else {
+                cycle.run(isPaused);
             }
         }
+    }
+
+    private void standBy() {
+        if (isRunningAllTasks) {
+            // The failures were caused by a takeover.
+            failuresInARow = 0;
+        }
+        // The tasks get this time when they start.
+        engine.punctuate(clock.millis());
+        LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(WorkCycle.MAX_WAIT_MS));
     }
 
     private void countTasks() {
@@ -342,13 +294,6 @@ public final class StreamThread {
             long kept = now.stream().filter(countedTasks::contains).count();
             metrics.tasks(now.size() - kept, countedTasks.size() - kept);
             countedTasks = now;
-        }
-    }
-
-    private void finishCommitIfComplete() {
-        if (engine.isCommitComplete()) {
-            engine.finishCommit();
-            failuresInARow = 0;
         }
     }
 
@@ -400,15 +345,6 @@ public final class StreamThread {
             boolean hasChanged = engine.endInput(request.subTopology(), request.node());
             endInputRequest = null;
             request.done().complete(hasChanged);
-        }
-    }
-
-    private void commit() {
-        if (engine.hasUncommitted()) {
-            engine.commit();
-            failuresInARow = 0;
-        } else {
-            engine.finishCommit();
         }
     }
 

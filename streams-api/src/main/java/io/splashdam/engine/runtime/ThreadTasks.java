@@ -19,13 +19,6 @@ public interface ThreadTasks {
         return true;
     }
 
-    /**
-     * Returns true if the tasks are assigned by a group. The source must then be polled even if nothing is to be read.
-     */
-    default boolean isMember() {
-        return false;
-    }
-
     /** Returns false while the group would reject a commit, so that the commit has to wait. */
     default boolean canCommit() {
         return true;
@@ -39,9 +32,6 @@ public interface ThreadTasks {
     default boolean isOutdated() {
         return false;
     }
-
-    /** Pauses or resumes reading. Records that have already been read wait for a commit. */
-    default void pause(boolean isOn) {}
 
     /** Returns true while another instance runs the tasks, so that there is nothing to read. */
     default boolean isStandby() {

@@ -1,16 +1,15 @@
 package io.splashdam.engine.runtime;
 
-import io.splashdam.engine.operator.TaskThread;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the engine's thread wait until an asynchronous call has completed. A wake-up that arrives while the thread is
+ * Lets the engine's thread wait until an asynchronous call or a worker has a result. A wake-up that arrives while the thread is
  * not waiting ends its next wait.
  *
  * <p>{@link #wakeup} may be called by any thread, all other methods only by the engine's thread.
  */
-final class WakeupSignal implements TaskThread {
+final class WakeupSignal {
     private volatile Runnable callback = () -> {};
     private volatile boolean isSignalled;
     private volatile @Nullable Thread waiting;
@@ -23,13 +22,11 @@ final class WakeupSignal implements TaskThread {
         callback = wakeup;
     }
 
-    @Override
-    public long nowMs() {
+    long nowMs() {
         return System.nanoTime() / 1_000_000;
     }
 
-    @Override
-    public void wakeup() {
+    void wakeup() {
         isSignalled = true;
         LockSupport.unpark(waiting);
         callback.run();

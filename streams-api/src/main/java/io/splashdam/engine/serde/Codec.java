@@ -54,6 +54,11 @@ public interface Codec<T> {
         return getClass().getSimpleName();
     }
 
+    /** Returns true if no function can change the objects that this codec reads, so that their bytes remain valid. */
+    default boolean hasImmutableObjects() {
+        return false;
+    }
+
     /** Returns true if this codec passes the headers of a record to a serde, which may read and change them. */
     default boolean usesHeaders() {
         return false;

@@ -131,6 +131,11 @@ public final class StandardCodecs {
         public final String name() {
             return name;
         }
+
+        @Override
+        public final boolean hasImmutableObjects() {
+            return !(this instanceof ByteArrayCodec || this instanceof BytesCodec);
+        }
     }
 
     private static final class StringCodec extends Standard<String> {

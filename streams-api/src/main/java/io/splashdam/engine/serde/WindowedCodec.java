@@ -71,6 +71,11 @@ record WindowedCodec<T>(Codec<T> inner, long sizeMs) implements Codec<Windowed<T
     }
 
     @Override
+    public boolean hasImmutableObjects() {
+        return inner.hasImmutableObjects();
+    }
+
+    @Override
     public void setHeaders(@Nullable Headers headers) {
         inner.setHeaders(headers);
     }

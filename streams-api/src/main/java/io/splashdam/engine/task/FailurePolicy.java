@@ -3,7 +3,8 @@ package io.splashdam.engine.task;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.UnreadableRecord;
 import io.splashdam.engine.processor.TransformerContext;
@@ -79,13 +80,13 @@ final class FailurePolicy implements OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleUnreadable(OperatorContext node, RecordBatch in, int row, UnreadableRecord cause) {
+    void handleUnreadable(OperatorContext node, Row in, UnreadableRecord cause) {
         String source = node.name();
-        ErrorHandlerContext context = describe(source, in, row, TransformerContext.at(node, in, row));
+        ErrorHandlerContext context = describe(source, in, TransformerContext.at(node, in));
         byte[] key = context.sourceRawKey();
         byte[] value = context.sourceRawValue();
         ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
-                taskProgress.topic(),
+                Objects.requireNonNull(context.topic()),
                 context.partition(),
                 context.offset(),
                 context.timestamp(),
@@ -100,27 +101,27 @@ final class FailurePolicy implements OperatorFailureHandler {
         try {
             response = handlers.deserialization().handleError(context, record, cause.failure());
         } catch (RuntimeException e) {
-            throw handlerFailed(source, in.origin(row), cause, e);
+            throw handlerFailed(source, in.origin(), cause, e);
         }
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
-            throw stop(new OperatorFailure(source, in.origin(row), cause), response.deadLetterQueueRecords());
+            throw stop(new OperatorFailure(source, in.origin(), cause), response.deadLetterQueueRecords());
         }
         skip(response.deadLetterQueueRecords());
     }
 
     @Override
-    public void handleFailure(String operator, RecordBatch in, int row, RuntimeException cause) {
-        callHandler(operator, in.origin(row), describe(operator, in, row), cause, record(in, row));
+    public void handleFailure(String operator, Row in, RuntimeException cause) {
+        callHandler(operator, in.origin(), describe(operator, in), cause, record(in));
     }
 
     @Override
     public void handlePunctuationFailure(String operator, RuntimeException cause) {
-        callHandler(operator, OperatorFailure.NO_ORIGIN, describePunctuation(operator), cause, null);
+        callHandler(operator, null, describePunctuation(operator), cause, null);
     }
 
     private void callHandler(
             String operator,
-            int origin,
+            @Nullable Origin origin,
             ErrorHandlerContext context,
             RuntimeException cause,
             @Nullable Record<?, ?> record) {
@@ -139,10 +140,9 @@ final class FailurePolicy implements OperatorFailureHandler {
         skip(response.deadLetterQueueRecords());
     }
 
-    private static @Nullable Record<?, ?> record(RecordBatch in, int row) {
+    private static @Nullable Record<?, ?> record(Row in) {
         try {
-            return new Record<>(
-                    in.keys().get(row), in.values().get(row), in.timestampMs(row), new RecordHeaders(in.headers(row)));
+            return new Record<>(in.key().get(), in.value().get(), in.timestampMs(), new RecordHeaders(in.headers()));
         } catch (UnreadableRecord e) {
             // The exception was caused by deserializing this record.
             return null;
@@ -155,29 +155,19 @@ final class FailurePolicy implements OperatorFailureHandler {
      * @throws OperatorFailure if the application is to stop
      */
     void handleUnserializable(
-            String sink,
-            String topic,
-            RecordBatch in,
-            int row,
-            RuntimeException cause,
-            SerializationExceptionOrigin origin) {
+            String sink, String topic, Row in, RuntimeException cause, SerializationExceptionOrigin origin) {
         if (OperatorFailureHandler.isFatal(cause)) {
-            throw new OperatorFailure(sink, in.origin(row), cause);
+            throw new OperatorFailure(sink, in.origin(), cause);
         }
         ProducerRecord<Object, Object> record = new ProducerRecord<>(
-                topic,
-                null,
-                in.timestampMs(row),
-                in.keys().get(row),
-                in.values().get(row),
-                new RecordHeaders(in.headers(row)));
+                topic, null, in.timestampMs(), in.key().get(), in.value().get(), new RecordHeaders(in.headers()));
         ProductionExceptionHandler.Response response;
         try {
-            response = handlers.production().handleSerializationError(describe(sink, in, row), record, cause, origin);
+            response = handlers.production().handleSerializationError(describe(sink, in), record, cause, origin);
         } catch (RuntimeException e) {
-            throw handlerFailed(sink, in.origin(row), cause, e);
+            throw handlerFailed(sink, in.origin(), cause, e);
         }
-        decide(response, sink, in.origin(row), cause);
+        decide(response, sink, in.origin(), cause);
     }
 
     /**
@@ -185,18 +175,21 @@ final class FailurePolicy implements OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleRejected(
-            String sink, RecordBatch in, int row, ProducerRecord<byte[], byte[]> record, RuntimeException cause) {
+    void handleRejected(String sink, Row in, ProducerRecord<byte[], byte[]> record, RuntimeException cause) {
         ProductionExceptionHandler.Response response;
         try {
-            response = handlers.production().handleError(describe(sink, in, row), record, cause);
+            response = handlers.production().handleError(describe(sink, in), record, cause);
         } catch (RuntimeException e) {
-            throw handlerFailed(sink, in.origin(row), cause, e);
+            throw handlerFailed(sink, in.origin(), cause, e);
         }
-        decide(response, sink, in.origin(row), cause);
+        decide(response, sink, in.origin(), cause);
     }
 
-    private void decide(ProductionExceptionHandler.Response response, String sink, int origin, RuntimeException cause) {
+    private void decide(
+            ProductionExceptionHandler.Response response,
+            String sink,
+            @Nullable Origin origin,
+            RuntimeException cause) {
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
             throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
         }
@@ -204,7 +197,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     private static OperatorFailure handlerFailed(
-            String operator, int origin, RuntimeException cause, RuntimeException failure) {
+            String operator, @Nullable Origin origin, RuntimeException cause, RuntimeException failure) {
         IllegalStateException handlerFailure = new IllegalStateException(
                 "its exception handler threw " + failure + " while it handled " + cause, failure);
         handlerFailure.addSuppressed(cause);
@@ -212,38 +205,25 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     /** Describes the failed row by the source record from which it was made. */
-    private ErrorHandlerContext describe(String operator, RecordBatch in, int row) {
-        return describe(operator, in, row, null);
+    private ErrorHandlerContext describe(String operator, Row in) {
+        return describe(operator, in, null);
     }
 
-    private ErrorHandlerContext describe(String operator, RecordBatch in, int row, @Nullable ProcessorContext task) {
-        RecordBatch source = taskProgress.currentBatch();
-        int read = source == null ? -1 : source.rowOf(in.origin(row));
-        // A table or a join has held the record back, so its source record is no longer available.
-        if (source == null || read < 0) {
-            return new DefaultErrorHandlerContext(
-                    task,
-                    null,
-                    -1,
-                    -1,
-                    new RecordHeaders(in.headers(row)),
-                    operator,
-                    taskId,
-                    in.timestampMs(row),
-                    in.keys().copyOfBytes(row),
-                    in.values().copyOfBytes(row));
-        }
+    private ErrorHandlerContext describe(String operator, Row in, @Nullable ProcessorContext task) {
+        Origin origin = in.origin();
+        // If a table or a join has held the record back, its source record is no longer available.
+        boolean hasRecord = origin != null && origin.hasRecord();
         return new DefaultErrorHandlerContext(
                 task,
-                taskProgress.topic(),
-                taskProgress.partition(),
-                taskProgress.offset(in.origin(row)),
-                new RecordHeaders(in.headers(row)),
+                origin == null ? null : origin.topic(),
+                origin == null ? -1 : origin.partition().partition(),
+                origin == null ? -1 : origin.offset(),
+                new RecordHeaders(in.headers()),
                 operator,
                 taskId,
-                in.timestampMs(row),
-                source.keys().copyOfBytes(read),
-                source.values().copyOfBytes(read));
+                in.timestampMs(),
+                origin != null && hasRecord ? origin.rawKey() : in.key().copyOfBytes(),
+                origin != null && hasRecord ? origin.rawValue() : in.value().copyOfBytes());
     }
 
     private ErrorHandlerContext describePunctuation(String operator) {

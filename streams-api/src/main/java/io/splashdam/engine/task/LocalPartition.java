@@ -1,93 +1,85 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements an in-memory partition of a repartition topic. It collects records with new keys from any task and passes
- * them to the task that owns these keys, within the same process and the same commit.
+ * An in-memory partition of a repartition topic. It collects records with new keys from any task, and passes them to the
+ * task that owns these keys, within the same process and the same commit.
  *
- * <p>Owned by the thread that runs the reading task. A task on a worker thread writes to a {@linkplain #proxy proxy}.
+ * <p>Owned by the stream thread.
  */
 public final class LocalPartition {
-    private static final int FULL_BYTES = 1 << 20;
+    /** Records are delivered between two input records, unless a single one causes more than this. */
+    private static final int MAX_BYTES = 4 << 20;
 
-    private final Receiver receiver;
+    private final LocalPartitions all;
+    private final int index;
+    private final TopicPartition partition;
+    private final RecordBatch pending = new RecordBatch();
+
+    // For each pending record, where its input record was read. An error message names this position.
+    private @Nullable TopicPartition[] read = new TopicPartition[1];
+    private long[] readOffsets = new long[1];
+
     private @Nullable TaskInput reader;
-    private @Nullable RecordBatch pending;
 
-    /** Takes the batches of a partition. Called by the thread that writes to the partition. */
-    public interface Receiver {
-        /** Returns an empty batch for the next records. */
-        RecordBatch emptyBatch();
-
-        /** Takes a batch that is not empty. The writer does not use it again. */
-        void take(RecordBatch batch);
+    LocalPartition(LocalPartitions all, int index, TopicPartition partition) {
+        this.all = all;
+        this.index = index;
+        this.partition = partition;
     }
 
-    /** Creates a partition that passes its records to its {@linkplain #setReader reader}. */
-    public LocalPartition() {
-        RecordBatch only = new RecordBatch();
-        this.receiver = new Receiver() {
-            @Override
-            public RecordBatch emptyBatch() {
-                return only;
+    /** Sets the input of the task that reads this partition. Must be called before the first record is added. */
+    public void setReader(TaskInput input) {
+        reader = input;
+    }
+
+    void add(Row serialized) {
+        long beforeBytes = pending.sizeBytes();
+        pending.add(serialized);
+        Origin origin = serialized.origin();
+        onAdded(beforeBytes, origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
+    }
+
+    void add(RecordBatch from, int row, TopicPartition readFrom, long readOffset) {
+        long beforeBytes = pending.sizeBytes();
+        pending.add(from, row);
+        onAdded(beforeBytes, readFrom, readOffset);
+    }
+
+    private void onAdded(long beforeBytes, @Nullable TopicPartition readFrom, long readOffset) {
+        int row = pending.count() - 1;
+        if (row == read.length) {
+            read = Arrays.copyOf(read, 2 * row);
+            readOffsets = Arrays.copyOf(readOffsets, 2 * row);
+        }
+        read[row] = readFrom;
+        readOffsets[row] = readOffset;
+        long bytes = pending.sizeBytes();
+        all.onAdded(index, bytes - beforeBytes);
+        if (bytes > MAX_BYTES) {
+            deliver();
+        }
+    }
+
+    /** Lets the reading task process the pending records. They never come back to this partition. */
+    void deliver() {
+        TaskInput input = reader;
+        if (input == null) {
+            throw new IllegalStateException("Expected a task that reads " + partition + ", but there is none");
+        }
+        try {
+            for (int row = 0; row < pending.count(); row++) {
+                input.read(pending, row, partition, read[row], readOffsets[row]);
+                input.process();
             }
-
-            @Override
-            public void take(RecordBatch batch) {
-                deliver(batch);
-                batch.clear();
-            }
-        };
-    }
-
-    private LocalPartition(Receiver receiver) {
-        this.receiver = receiver;
-    }
-
-    /** Returns a partition whose receiver has to {@linkplain #deliver deliver} the records to the actual partition. */
-    public static LocalPartition proxy(Receiver receiver) {
-        return new LocalPartition(receiver);
-    }
-
-    /** Sets the input of the task that reads this partition. Must be called once, before the first {@link #drain}. */
-    public void setReader(TaskInput source) {
-        reader = source;
-    }
-
-    /** Returns the batch to which the next record must be added. A full batch is passed on first. */
-    RecordBatch pending() {
-        RecordBatch batch = pending;
-        if (batch != null
-                && (batch.isFull() || batch.keys().ownBytes() + batch.values().ownBytes() > FULL_BYTES)) {
-            drain();
-            batch = null;
+        } finally {
+            pending.clear();
         }
-        if (batch == null) {
-            batch = receiver.emptyBatch();
-            pending = batch;
-        }
-        return batch;
-    }
-
-    /** Passes the collected records on. Returns false if there were none. */
-    public boolean drain() {
-        RecordBatch batch = pending;
-        if (batch == null) {
-            return false;
-        }
-        receiver.take(batch);
-        pending = null;
-        return true;
-    }
-
-    /** Lets the downstream task process a batch. */
-    public void deliver(RecordBatch batch) {
-        TaskInput behind = reader;
-        if (behind == null) {
-            throw new IllegalStateException("Expected a task that reads this in-memory partition, but there is none");
-        }
-        behind.acceptRepartitioned(batch);
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.Row;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 
@@ -18,26 +20,21 @@ public interface Outputs {
     }
 
     /** Writes records to one topic. */
-    interface TopicOutput {
-        /** Lets the output choose the partition; see {@link #hasPartitioner}. */
-        int ANY_PARTITION = -1;
-
-        /** Returns true if the application has configured how the producer chooses partitions. */
-        default boolean hasPartitioner() {
-            return false;
-        }
-
-        /** Returns the number of partitions of the topic. */
-        int partitionCount();
-
-        /** Returns the maximum size of a record in bytes, including about 100 bytes for the header of its batch. */
-        default int maxRecordBytes() {
-            return Integer.MAX_VALUE;
-        }
-
-        /** Returns true if the topic rejects records without a key, because it is compacted. */
-        default boolean requiresKeys() {
-            return false;
+    interface TopicOutput extends SinkTarget {
+        @Override
+        default void append(int partition, Row serialized) {
+            Field key = serialized.key();
+            Field value = serialized.value();
+            append(
+                    partition,
+                    serialized.timestampMs(),
+                    key.bytes(),
+                    key.at(),
+                    key.length(),
+                    value.bytes(),
+                    value.at(),
+                    value.length(),
+                    serialized.headers());
         }
 
         /**

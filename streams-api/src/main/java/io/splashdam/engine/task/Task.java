@@ -4,7 +4,6 @@ import io.splashdam.engine.operator.DeferringOperator;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Punctuations;
-import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.operator.StatelessOperator;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.WatermarkSource;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +34,10 @@ public final class Task implements AutoCloseable {
     private static final long MAX_CHANGE_AHEAD_MS = 600_000;
 
     private final TaskId id;
-    private final Map<String, TaskSource> sources;
+    private final Map<String, TaskInput> sources;
 
     /** Creates a source for a topic (the second argument) at the node that reads another one. */
-    private final BiFunction<String, String, TaskSource> sourceLike;
+    private final BiFunction<String, String, TaskInput> sourceLike;
 
     private final Map<String, Operator> operators;
     private final List<Map<String, Operator>> stages = new ArrayList<>();
@@ -51,12 +49,11 @@ public final class Task implements AutoCloseable {
     private final TaskPosition position;
     private long forwardedWatermarkMs = TaskProgress.NONE;
     private long lastPunctuationMs = TaskProgress.NONE;
-    private final RecordBatch timed = new RecordBatch();
 
     Task(
             TaskId id,
-            Map<String, TaskSource> sources,
-            BiFunction<String, String, TaskSource> sourceLike,
+            Map<String, TaskInput> sources,
+            BiFunction<String, String, TaskInput> sourceLike,
             Map<String, Integer> stageOf,
             Map<String, Operator> operators,
             @Nullable StateStores stores,
@@ -100,83 +97,15 @@ public final class Task implements AutoCloseable {
         return stores;
     }
 
-    /**
-     * Processes records of a topic.
-     *
-     * @param baseOffset the offset to which the origins of the rows are relative
-     * @throws OperatorFailure if the user's code throws an exception
-     */
-    public void process(String topic, long baseOffset, RecordBatch batch) {
-        process(topic, id.partition(), baseOffset, batch);
-    }
-
-    /**
-     * Processes a batch like {@link #process(String, long, RecordBatch)}, for a task that reads all partitions of a
-     * topic.
-     */
-    public void process(String topic, int partition, long baseOffset, RecordBatch batch) {
-        TaskSource source = taskSource(topic);
-        taskProgress.beginBatch(source.topicInLog(), partition, baseOffset);
-        long lastOffset = batch.count() == 0 ? TaskProgress.NONE : taskProgress.offset(batch.origin(batch.count() - 1));
-        process(source, batch);
-        if (stores != null && lastOffset != TaskProgress.NONE) {
-            position.onProcessed(source.topicInLog(), partition, lastOffset);
-        }
-    }
-
-    private void process(TaskSource source, RecordBatch batch) {
-        batch.keys().serde(source.keySerde());
-        ChangeCodec changeCodec = source.changes();
-        if (changeCodec != null) {
-            source.input().accept(changeCodec.decode(batch, source.keySerde(), source.valueSerde()));
-            return;
-        }
-        batch.values().serde(source.valueSerde());
-        if (TimestampAssigner.hasNegative(batch)) {
-            acceptTimed(source.input(), batch);
-        } else {
-            source.input().accept(batch);
-        }
-    }
-
-    /** Drops the rows for which the timestamp extractor has returned a negative timestamp. */
-    private void acceptTimed(TaskInput taskInput, RecordBatch batch) {
-        for (int row = 0; row < batch.count(); row++) {
-            if (batch.timestampMs(row) < 0) {
-                taskProgress.recordDropped();
-            } else {
-                timed.viewRow(batch, row);
-                taskInput.accept(timed);
-            }
-        }
-    }
-
-    /**
-     * Sets the timestamps of a topic's records. Must be called once, before the records are ordered and processed.
-     *
-     * @throws OperatorFailure if the user's code throws an exception, or a timestamp is negative and there is no
-     *     extractor
-     */
-    public void extractTimes(String topic, int partition, long baseOffset, RecordBatch batch) {
-        TaskSource source = taskSource(topic);
-        if (source.changes() == null) {
-            batch.keys().serde(source.keySerde());
-            batch.values().serde(source.valueSerde());
-            source.timestampAssigner().extract(topic, partition, baseOffset, batch);
-        }
-    }
-
-    /** Continues from the metadata of the committed offset of a topic. Called before the first record. */
-    public void resume(String topic, CommitMetadata committed) {
-        TaskSource source = taskSource(topic);
-        source.input().resume(committed.partitionTimeMs());
-        source.timestampAssigner().resume(topic, id.partition(), committed.partitionTimeMs());
+    /** Continues from the metadata of the committed offset of an input. Called before the first record. */
+    public void resume(TaskInput input, CommitMetadata committed) {
+        input.resume(committed.partitionTimeMs());
         taskProgress.resume(committed.partitionTimeMs(), committed.emittedMs());
     }
 
-    /** Returns the metadata for the offset of a topic. Called after the task has been flushed. */
-    public CommitMetadata commitMetadata(String topic) {
-        return new CommitMetadata(source(topic).partitionTimeMs(), taskProgress.emittedMs());
+    /** Returns the metadata for the offset of an input with this partition time. Called after the task has been flushed. */
+    public CommitMetadata commitMetadata(long partitionTimeMs) {
+        return new CommitMetadata(partitionTimeMs, taskProgress.emittedMs());
     }
 
     /** Lets the source node that reads {@code known} read another topic as well. */
@@ -186,7 +115,12 @@ public final class Task implements AutoCloseable {
 
     /** Returns the input for records of a topic. */
     public TaskInput source(String topic) {
-        return taskSource(topic).input();
+        TaskInput source = sources.get(topic);
+        if (source == null) {
+            throw new IllegalArgumentException(
+                    "Expected task " + id + " to read one of " + sources.keySet() + ", but found " + topic);
+        }
+        return source;
     }
 
     /**
@@ -217,8 +151,7 @@ public final class Task implements AutoCloseable {
      * an input of the task's watermark.
      */
     public void startReading(String topic) {
-        TaskSource source = taskSource(topic);
-        Watermarks of = source.watermarks();
+        Watermarks of = source(topic).watermarks();
         if (of != null) {
             taskProgress.watermarks().addSource(topic, of, taskProgress.wallClockMs());
             operators.values().forEach(operator -> {
@@ -248,7 +181,7 @@ public final class Task implements AutoCloseable {
             } catch (OperatorFailure e) {
                 throw e;
             } catch (RuntimeException e) {
-                throw new OperatorFailure(each.getKey(), OperatorFailure.NO_ORIGIN, e);
+                throw new OperatorFailure(each.getKey(), null, e);
             }
         }
         taskProgress.onWatermark(watermarkMs);
@@ -268,7 +201,7 @@ public final class Task implements AutoCloseable {
         } catch (OperatorFailure e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new OperatorFailure(node, OperatorFailure.NO_ORIGIN, e);
+            throw new OperatorFailure(node, null, e);
         }
     }
 
@@ -279,16 +212,22 @@ public final class Task implements AutoCloseable {
     public boolean isStateless() {
         return stores == null
                 && !usesWatermarks()
-                && operators.values().stream().allMatch(StatelessOperator.class::isInstance);
+                && operators.values().stream()
+                        .allMatch(operator -> operator instanceof StatelessOperator || exchangeOf(operator) != null);
     }
 
-    /** Replaces the in-memory partitions to which the task writes. Must be called before the first record. */
-    public void redirect(UnaryOperator<LocalPartition> replacement) {
+    /** Makes the task add the next records for in-memory partitions to {@code results} instead. */
+    public void collectInto(ExchangeResults results) {
         for (Operator operator : operators.values()) {
-            if (operator instanceof LocalExchange exchange) {
-                exchange.redirect(replacement);
+            LocalExchange exchange = exchangeOf(operator);
+            if (exchange != null) {
+                exchange.collectInto(results);
             }
         }
+    }
+
+    private static @Nullable LocalExchange exchangeOf(Operator operator) {
+        return operator instanceof TopicSink sink ? sink.exchange() : null;
     }
 
     /** Returns true if the task has operators that may hold records during asynchronous calls. */
@@ -317,7 +256,12 @@ public final class Task implements AutoCloseable {
 
     /** Returns true if the task should receive no more records for now. */
     public boolean isSaturated() {
-        return deferring.stream().anyMatch(DeferringOperator::isFull);
+        for (DeferringOperator operator : deferring) {
+            if (operator.isFull()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -326,15 +270,6 @@ public final class Task implements AutoCloseable {
      */
     public long nextDueMs() {
         return deferring.stream().mapToLong(DeferringOperator::nextDueMs).min().orElse(Long.MAX_VALUE);
-    }
-
-    private TaskSource taskSource(String topic) {
-        TaskSource source = sources.get(topic);
-        if (source == null) {
-            throw new IllegalArgumentException(
-                    "Expected task " + id + " to read one of " + sources.keySet() + ", but found " + topic);
-        }
-        return source;
     }
 
     /** Returns how many times {@link #flush} must be called for a commit. */
@@ -356,7 +291,7 @@ public final class Task implements AutoCloseable {
             } catch (OperatorFailure e) {
                 throw e;
             } catch (RuntimeException e) {
-                throw new OperatorFailure(name, OperatorFailure.NO_ORIGIN, e);
+                throw new OperatorFailure(name, null, e);
             }
         });
     }
@@ -389,8 +324,8 @@ public final class Task implements AutoCloseable {
      */
     private long changeTimeMs() {
         long timeMs = lastPunctuationMs;
-        for (TaskSource source : sources.values()) {
-            timeMs = Math.max(timeMs, source.input().partitionTimeMs());
+        for (TaskInput source : sources.values()) {
+            timeMs = Math.max(timeMs, source.partitionTimeMs());
         }
         long nowMs = taskProgress.wallClockMs();
         return timeMs == TaskProgress.NONE || timeMs - nowMs > MAX_CHANGE_AHEAD_MS ? nowMs : timeMs;
@@ -467,12 +402,14 @@ public final class Task implements AutoCloseable {
         return taskProgress.droppedCount();
     }
 
-    /**
-     * Returns true if the task should commit soon, because its stores have reached their heap limit or an operator has
-     * requested a commit.
-     */
+    /** Returns true if the task should commit at once, because its stores have reached their heap limit. */
     public boolean isFull() {
-        return taskProgress.isCommitRequested() || (stores != null && stores.isFull());
+        return stores != null && stores.isFull();
+    }
+
+    /** Returns true if an operator has requested a commit since the last one. */
+    public boolean isCommitRequested() {
+        return taskProgress.isCommitRequested();
     }
 
     @Override

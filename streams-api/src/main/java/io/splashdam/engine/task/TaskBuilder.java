@@ -1,7 +1,6 @@
 package io.splashdam.engine.task;
 
 import io.splashdam.engine.operator.DeferringOperator;
-import io.splashdam.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
@@ -9,8 +8,6 @@ import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.PassThrough;
 import io.splashdam.engine.operator.Punctuations;
-import io.splashdam.engine.operator.RowPartitioner;
-import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.operator.RowTopicExtractor;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.TaskThread;
@@ -22,7 +19,6 @@ import io.splashdam.engine.time.CombinedWatermark;
 import io.splashdam.engine.topology.FlushStages;
 import io.splashdam.engine.topology.ProcessorNode;
 import io.splashdam.engine.topology.ProcessorTopology;
-import io.splashdam.engine.topology.RowByRowNodes;
 import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.SubTopology;
@@ -68,7 +64,7 @@ public final class TaskBuilder {
      * Holds the environment of a task.
      *
      * @param handlers decide what happens to records that cannot be read, processed or written
-     * @param localPartitions the in-memory partitions by repartition topic; null if repartition topics are topics of
+     * @param localPartitions the in-memory partitions of the thread; null if repartition topics are topics of
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param changelogTopic returns the name of a store's changelog
@@ -84,7 +80,7 @@ public final class TaskBuilder {
             ExceptionHandlers handlers,
             StreamsMetrics metrics,
             boolean isCaching,
-            @Nullable Map<String, List<LocalPartition>> localPartitions,
+            @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
@@ -161,12 +157,11 @@ public final class TaskBuilder {
                 && QuerySettings.allowsCommittedReads(environment.serdes().appConfigs())) {
             stores.all().forEach(KeyValueStore::allowCommittedReads);
         }
-        Set<String> oneAtATime = RowByRowNodes.of(part);
+
         for (TopologyNode topologyNode : part.nodes()) {
-            outputs.put(
-                    topologyNode.name(), new Output(oneAtATime.contains(topologyNode.name()), policy.failureHandler()));
+            outputs.put(topologyNode.name(), new Output(policy.failureHandler()));
         }
-        Map<String, TaskSource> sources = new LinkedHashMap<>();
+        Map<String, TaskInput> sources = new LinkedHashMap<>();
         for (TopologyNode topologyNode : part.nodes()) {
             if (topologyNode instanceof SourceNode source) {
                 source.topics().forEach(topic -> sources.put(topic, source(source, topic)));
@@ -229,7 +224,7 @@ public final class TaskBuilder {
         topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, isGuarded));
     }
 
-    private TaskSource sourceLike(String known, String topic) {
+    private TaskInput sourceLike(String known, String topic) {
         return part.sources().stream()
                 .filter(source -> source.topics().contains(known))
                 .map(source -> source(source, topic))
@@ -237,40 +232,22 @@ public final class TaskBuilder {
                 .orElseThrow(() -> new IllegalStateException("Expected a source of " + known + ", but found none"));
     }
 
-    private TaskSource source(SourceNode source, String topic) {
-        boolean isLocal = environment.localPartitions() != null;
-        boolean isValueless = isLocal && isValueless(topology, topic);
-        boolean isOfChanges = !isLocal && topology.hasChangeValues(topic);
-        String topicInLog = topicInLog(topic);
-        Codec<?> keyCodec = Codecs.forTopic(environment.serdes().key(source.name(), source.keySerde()), topicInLog);
-        Codec<?> valueCodec = isValueless
-                ? OmittedValueSerde.INSTANCE
-                : Codecs.forTopic(environment.serdes().value(source.name(), source.valueSerde()), topicInLog);
-        boolean isEager = policy.isDeserializingEagerly()
-                || source.timestampExtractor() != null
-                || keyCodec.usesHeaders()
-                || valueCodec.usesHeaders();
-        return new TaskSource(
-                topicInLog,
-                new TaskInput(
-                        output(source.name()),
-                        taskProgress,
-                        punctuations,
-                        topicInLog,
-                        partition,
-                        needsProgress(),
-                        isEager ? new EagerDeserializer(contextOf(source), policy, taskProgress, !isValueless) : null,
-                        policy.failureHandler() != null || isEager),
-                keyCodec,
-                valueCodec,
-                new TimestampAssigner(
-                        source.name(),
-                        source.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null),
-                source.watermarks(),
-                isOfChanges ? new ChangeCodec() : null);
+    private TaskInput source(SourceNode source, String topic) {
+        RecordFormat format = format(source.name(), topic, source.keySerde(), source.valueSerde());
+        return new TaskInput(source, contextOf(source), format, policy);
     }
 
-    /** Returns the context for the exception handler of a source, which is connected to no store. */
+    private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        DefaultSerdes serdes = environment.serdes();
+        return new RecordFormat(
+                Codecs.forTopic(serdes.key(node, keySerde), topicInLog(topic)),
+                environment.localPartitions() != null && isValueless(topology, topic)
+                        ? OmittedValueSerde.INSTANCE
+                        : Codecs.forTopic(serdes.value(node, valueSerde), topicInLog(topic)),
+                topology.hasChangeValues(topic));
+    }
+
+    /** Returns the context of a source, which is connected to no store. */
     private OperatorContext contextOf(SourceNode source) {
         return new Context(
                 new ProcessorNode(source.name(), List.of(source.name()), PassThrough.factory(), List.of()), null);
@@ -281,13 +258,6 @@ public final class TaskBuilder {
         return topology.isRepartition(topic) ? environment.applicationId() + "-" + topic : topic;
     }
 
-    private boolean needsProgress() {
-        return part.nodes().stream()
-                .anyMatch(topologyNode -> topologyNode instanceof ProcessorNode processor
-                        && processor.operator() instanceof OperatorFactory factory
-                        && factory.needsExactStreamTime());
-    }
-
     private Operator operator(ProcessorNode node, @Nullable StateStores stores) {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
@@ -296,61 +266,23 @@ public final class TaskBuilder {
     }
 
     private Operator sink(SinkNode sink) {
-        RowPartitioner partitioner = sink.partitioner() instanceof RowPartitioner chosen ? chosen : null;
-        int keyEndBytes =
-                sink.partitioner() instanceof KeyPrefixPartitioner beginning ? beginning.withoutLastBytes() : 0;
-        List<LocalPartition> localPartitions = environment.localPartitions() == null
-                ? null
-                : environment.localPartitions().get(sink.topic());
-        DefaultSerdes serdes = environment.serdes();
-        Serde<?> keySerde = serdes.key(sink.name(), sink.keySerde());
-        if (localPartitions != null) {
-            boolean isValueless = isValueless(topology, sink.topic());
-            String topic = topicInLog(sink.topic());
-            Supplier<Codec<?>> valueCodec = () -> isValueless
-                    ? OmittedValueSerde.INSTANCE
-                    : Codecs.forTopic(serdes.value(sink.name(), sink.valueSerde()), topic);
-            return new LocalExchange(
-                    sink.topic(),
-                    localPartitions,
-                    !isValueless,
-                    partitioner,
-                    new SinkSerializer(
-                            sink.name(), sink.topic(), Codecs.forTopic(keySerde, topic), valueCodec.get(), policy),
-                    // The reader may run on another thread, so it gets its own instances of default serdes.
-                    new LocalExchange.ReadingCodecs(
-                            Codecs.forTopic(serdes.key(sink.name(), sink.keySerde()), topic), valueCodec.get()));
-        }
-        Serde<?> valueSerde = serdes.value(sink.name(), sink.valueSerde());
-        Function<String, SinkSerializer> serializers = topic -> new SinkSerializer(
-                sink.name(),
-                topic,
-                Codecs.forTopic(keySerde, topicInLog(topic)),
-                Codecs.forTopic(valueSerde, topicInLog(topic)),
-                policy);
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
-            return new DynamicTopicSink(
-                    topics,
-                    taskProgress,
-                    topic -> new TopicSink(
-                            topic,
-                            partitioner,
-                            keyEndBytes,
-                            environment.outputs().topic(topic),
-                            null,
-                            partition,
-                            serializers.apply(topic)));
+            Serde<?> keySerde = environment.serdes().key(sink.name(), sink.keySerde());
+            Serde<?> valueSerde = environment.serdes().value(sink.name(), sink.valueSerde());
+            return new DynamicTopicSink(topics, topic -> {
+                RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
+                return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
+            });
         }
-        Outputs.TopicOutput topic =
-                environment.outputs().topic(environment.logTopic().apply(sink.topic()));
-        return new TopicSink(
-                sink.topic(),
-                partitioner,
-                keyEndBytes,
-                topic,
-                topology.hasChangeValues(sink.topic()) ? new ChangeCodec() : null,
-                partition,
-                serializers.apply(sink.topic()));
+        String topic = sink.topic();
+        List<LocalPartition> local = environment.localPartitions() == null
+                ? null
+                : environment.localPartitions().of(topic);
+        SinkTarget target = local != null
+                ? new LocalExchange(local)
+                : environment.outputs().topic(environment.logTopic().apply(topic));
+        RecordFormat format = format(sink.name(), topic, sink.keySerde(), sink.valueSerde());
+        return new TopicSink(sink, topic, target, format, policy, partition);
     }
 
     /** Returns true if no operator behind a repartition topic reads values. */

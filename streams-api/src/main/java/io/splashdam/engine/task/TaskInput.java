@@ -1,83 +1,73 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Punctuations;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
+import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.UnreadableRecord;
+import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.List;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes records into a task. The task gets whole batches, or one record at a time if its operators need exact stream
- * time.
+ * Passes the records of one topic into a task. Each record is first {@linkplain #read read}, so that the caller can
+ * compare its timestamp with those of other topics, and then {@linkplain #process processed}.
  *
  * <p>Owned by the task's thread.
  */
 public final class TaskInput {
+    /** The keys of so many records are announced at a time; see {@link Operator#readAhead}. */
+    private static final int READ_AHEAD_RECORDS = 256;
+
+    private final OperatorContext source;
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final TaskProgress progress;
     private final Punctuations punctuations;
-    private final String topic;
-    private final int partition;
-    private final boolean isOneAtATime;
-    private final @Nullable EagerDeserializer deserializer;
-    private final boolean isGuarded;
-    private final RecordBatch single = new RecordBatch();
+    private final RecordFormat format;
+    private final @Nullable RowTimestampExtractor extractor;
+    private final @Nullable Watermarks watermarks;
+    private final FailurePolicy policy;
+
+    /** False if keys and values are deserialized only when an operator needs them. */
+    private final boolean isEager;
+
+    /** The record that has been read. Null if it is to be dropped. */
+    private @Nullable Row next;
+
+    /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
+    private @Nullable RuntimeException failure;
+
     private long partitionTimeMs = TaskProgress.NONE;
 
-    /**
-     * @param deserializer deserializes all records first; null if a record is deserialized only when an operator needs
-     *     it
-     * @param isGuarded true if exception handlers receive the source record of a failed row
-     */
-    TaskInput(
-            Output output,
-            TaskProgress taskProgress,
-            Punctuations punctuations,
-            String topic,
-            int partition,
-            boolean isOneAtATime,
-            @Nullable EagerDeserializer deserializer,
-            boolean isGuarded) {
-        this.deserializer = deserializer;
-        this.isGuarded = isGuarded;
-        this.topic = topic;
-        this.partition = partition;
-        this.output = output;
-        this.taskProgress = taskProgress;
-        this.punctuations = punctuations;
-        this.isOneAtATime = isOneAtATime;
+    TaskInput(SourceNode node, OperatorContext source, RecordFormat format, FailurePolicy policy) {
+        this.source = source;
+        this.output = source.output();
+        this.progress = source.progress();
+        this.punctuations = source.punctuations();
+        this.format = format;
+        this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
+        this.watermarks = node.watermarks();
+        this.policy = policy;
+        this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
     }
 
-    /** Accepts records that another task has sent through an in-memory partition. These records have no offset. */
-    void acceptRepartitioned(RecordBatch batch) {
-        taskProgress.beginBatch(topic, partition, TaskProgress.NONE);
-        if (!isGuarded) {
-            accept(batch);
-            return;
-        }
-        // Several rows may have the same origin, because the upstream task may have made them from one record.
-        int[] origins = batch.resetOrigins();
-        try {
-            accept(batch);
-        } catch (OperatorFailure e) {
-            throw e.origin() < 0 ? e : e.at(origins[e.origin()]);
-        }
-    }
-
-    /**
-     * Accepts records that were read from a topic.
-     *
-     * @throws io.splashdam.engine.operator.OperatorFailure if an operator, or the user's code in it, throws an exception
-     */
-    void accept(RecordBatch read) {
-        RecordBatch batch = deserializer == null ? read : deserializer.readable(read);
-        taskProgress.currentBatch(read);
-        try {
-            forward(batch);
-        } finally {
-            taskProgress.currentBatch(null);
-        }
+    /** Returns the watermarks of the source, or null if it has none. */
+    @Nullable
+    Watermarks watermarks() {
+        return watermarks;
     }
 
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
@@ -89,19 +79,118 @@ public final class TaskInput {
         partitionTimeMs = committedTimeMs;
     }
 
-    private void forward(RecordBatch batch) {
-        partitionTimeMs = Math.max(partitionTimeMs, batch.maxTimestampMs());
-        if (!isOneAtATime) {
-            output.forward(batch);
-            return;
+    /** Reads a record of the log and returns its timestamp. The batch must not change until it has been processed. */
+    public long read(RecordBatch batch, int index, TopicPartition partition, long offset) {
+        return read(batch, index, partition, partition, offset);
+    }
+
+    /** Reads a record that may have come through an exchange; see {@link Origin} for the parameters. */
+    long read(RecordBatch batch, int index, TopicPartition partition, @Nullable TopicPartition read, long readOffset) {
+        if (index % READ_AHEAD_RECORDS == 0 && index + 1 < batch.count()) {
+            int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
+            output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
         }
-        for (int row = 0; row < batch.count(); row++) {
-            single.viewRow(batch, row);
-            taskProgress.advanceStreamTime(batch.timestampMs(row));
-            output.forward(single);
-            if (!taskProgress.usesWatermarks()) {
-                punctuations.runByStreamTime(taskProgress.streamTimeMs());
+        Field key = batch.keys().field(index, format.key());
+        Field value = batch.values().field(index, format.value());
+        Origin origin = new Origin(partition, read, readOffset, key, value, "");
+        Row raw = new Row(key, value, batch.timestampMs(index), batch.headers(index), origin);
+        Row row;
+        try {
+            row = prepare(raw, origin);
+        } catch (RuntimeException e) {
+            failure = e;
+            next = raw;
+            return Math.max(0, partitionTimeMs);
+        }
+        next = row;
+        return row == null ? TaskProgress.NONE : row.timestampMs();
+    }
+
+    /** Returns a record with its objects and its timestamp, or null if it is to be dropped. */
+    private @Nullable Row prepare(Row raw, Origin origin) {
+        if (format.hasChanges() && raw.value().isNull()) {
+            // A change always has a value. Records without one were written by someone else.
+            return null;
+        }
+        Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
+        row = isEager ? deserialize(row) : row;
+        if (origin.offset() == Origin.NO_OFFSET || format.hasChanges()) {
+            return row;
+        }
+        if (extractor != null) {
+            long timestampMs = extractor.timeMs(origin, row, partitionTimeMs);
+            return timestampMs < 0 ? null : row.withTimestamp(timestampMs);
+        }
+        if (row.timestampMs() < 0) {
+            throw new IllegalArgumentException("A record of " + origin.topic() + " has the negative timestamp "
+                    + row.timestampMs()
+                    + ". Its producer is older than version 0.10, or has set this timestamp. Choose an extractor with"
+                    + " Consumed.withTimestampExtractor, for example LogAndSkipOnInvalidTimestamp or"
+                    + " UsePartitionTimeOnInvalidTimestamp");
+        }
+        return row;
+    }
+
+    /** Deserializes a record. Serdes receive its headers, and their changes of them are kept. */
+    private Row deserialize(Row row) {
+        Headers headers = format.usesHeaders() ? new RecordHeaders(row.headers()) : null;
+        Field old = row.oldValue();
+        Field key = deserialize(row.key(), format.key(), headers);
+        // In a change, null means that the value is absent, so the serde is not asked.
+        boolean isValueRead = format.hasValues() && (old == null || !row.value().isNull());
+        Field value = isValueRead ? deserialize(row.value(), format.value(), headers) : row.value();
+        if (old != null && !old.isNull()) {
+            // A deserializer may have removed the headers that it has read.
+            old = deserialize(old, format.value(), new RecordHeaders(row.headers()));
+        }
+        return headers == null
+                ? row
+                : new Row(key, value, old, row.timestampMs(), List.of(headers.toArray()), row.origin(), false);
+    }
+
+    private static Field deserialize(Field field, Codec<?> codec, @Nullable Headers headers) {
+        codec.setHeaders(headers);
+        try {
+            if (field.isNull()) {
+                return Field.of(codec.deserializeNull());
+            }
+            field.get();
+            return field;
+        } catch (RuntimeException e) {
+            throw e instanceof UnreadableRecord ? e : new UnreadableRecord(codec, 0, e);
+        } finally {
+            codec.setHeaders(null);
+        }
+    }
+
+    /**
+     * Passes the record that has been read through all operators, and then runs the punctuations that it makes due.
+     *
+     * @throws OperatorFailure if the user's code throws an exception that stops the application
+     */
+    public void process() {
+        Row row = next;
+        next = null;
+        if (row == null) {
+            progress.recordDropped();
+        } else if (failure != null) {
+            RuntimeException cause = failure;
+            failure = null;
+            reject(row, cause);
+        } else {
+            partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
+            progress.advanceStreamTime(row.timestampMs());
+            output.forward(row);
+            if (!progress.usesWatermarks()) {
+                punctuations.runByStreamTime(progress.streamTimeMs());
             }
         }
+    }
+
+    private void reject(Row raw, RuntimeException cause) {
+        if (!(cause instanceof UnreadableRecord unreadable)) {
+            throw new OperatorFailure(source.name(), raw.origin(), cause);
+        }
+        policy.handleUnreadable(source, raw, unreadable);
     }
 }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks the input offsets that the stores of a task reflect, once for each batch.
+ * Tracks the input offsets that the stores of a task reflect. It is updated after each turn of the thread.
  *
  * <pre>
  *   started ─► processed ─commit begins─► flushed ─commit ends─► committed
@@ -32,8 +32,9 @@ public final class TaskPosition {
         }
     }
 
-    void onProcessed(String topic, int inputPartition, long lastOffset) {
-        processed.put(new TopicPartition(topic, inputPartition), lastOffset);
+    /** Records the offset of the last record of an input that has been processed. */
+    public void onProcessed(TopicPartition input, long lastOffset) {
+        processed.put(input, lastOffset);
     }
 
     void onCommitBegun() {

@@ -1,17 +1,27 @@
 package io.splashdam.engine.task;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.engine.operator.Operator;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.RowPartitioner;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
+import io.splashdam.engine.topology.SinkNode;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import java.util.List;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records to a topic. The records without a key in a batch all go to the same partition, and those of the next
- * batch to the next partition.
+ * Serializes records and writes them to a topic, or to its replacement in memory. Records that cannot be written go to the
+ * exception handlers.
+ *
+ * <p>Owned by the task's thread.
  */
 final class TopicSink implements Operator {
     /**
@@ -20,173 +30,154 @@ final class TopicSink implements Operator {
      */
     private static final int OVERHEAD_BYTES = 100;
 
-    /** The exact size, including headers, is computed only if key and value are larger than this. */
-    private final long maxContentBytes;
+    /** Records without a key go to the next partition after so many bytes, as with the producer's sticky partitioner. */
+    private static final int STICKY_BYTES = 16 << 10;
 
-    private final Outputs.TopicOutput topic;
-    private final Codec<?> keySerde;
-    private final Codec<?> valueSerde;
+    private final SinkNode node;
+    private final String topic;
+    private final SinkTarget target;
+    private final RecordFormat format;
+    private final FailurePolicy policy;
+    private final @Nullable RowPartitioner partitioner;
+
+    /** The number of bytes at the end of a key that do not influence its partition. */
+    private final int keyEndBytes;
+
+    private final boolean usesHeaders;
+    private final ChangeCodec changes = new ChangeCodec();
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
-    private final @Nullable ChangeCodec changeCodec;
-    private final SinkSerializer serializer;
-    private final String name;
-    private final @Nullable RowPartitioner partitioner;
-    private final int keyEndBytes;
-    private final boolean isPartitionedByProducer;
-    private int partitionWithoutKey;
+    private long bytesWithoutKey;
 
-    /**
-     * @param name the name of the topic
-     * @param partitioner null if the bytes of the key determine the partition
-     * @param keyEndBytes the number of bytes at the end of a key that do not influence its partition
-     * @param changeCodec encodes values as changes of a table; null if values are written as they are
-     */
+    /** @param taskPartition the partition of the task, at which the records without a key begin */
     TopicSink(
-            String name,
-            @Nullable RowPartitioner partitioner,
-            int keyEndBytes,
-            Outputs.TopicOutput topic,
-            @Nullable ChangeCodec changeCodec,
-            int firstPartitionWithoutKey,
-            SinkSerializer serializer) {
-        this.changeCodec = changeCodec;
-        this.serializer = serializer;
-        this.name = name;
-        this.partitioner = partitioner;
-        this.keyEndBytes = keyEndBytes;
+            SinkNode node,
+            String topic,
+            SinkTarget target,
+            RecordFormat format,
+            FailurePolicy policy,
+            int taskPartition) {
+        this.node = node;
         this.topic = topic;
-        this.isPartitionedByProducer = keyEndBytes == 0 && topic.hasPartitioner();
-        this.maxContentBytes = topic.maxRecordBytes() / 2;
-        this.keySerde = serializer.keyCodec();
-        this.valueSerde = serializer.valueCodec();
-        this.partitionWithoutKey = firstPartitionWithoutKey;
+        this.target = target;
+        this.format = format;
+        this.policy = policy;
+        this.partitioner = node.partitioner() instanceof RowPartitioner chosen ? chosen : null;
+        this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
+        this.usesHeaders = format.usesHeaders();
+        this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
+    }
+
+    /** Returns the exchange to which the sink writes, or null if it writes to the log. */
+    @Nullable
+    LocalExchange exchange() {
+        return target instanceof LocalExchange exchange ? exchange : null;
     }
 
     @Override
-    public void process(RecordBatch in) {
-        partitionWithoutKey = (partitionWithoutKey + 1) % topic.partitionCount();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (changeCodec == null || ChangeCodec.isChange(in, row)) {
-                append(in, row);
-            }
-        }
-    }
-
-    private void append(RecordBatch in, int row) {
-        serializer.begin(in, row);
-        Column keys = in.keys();
-        byte[] keyBytes = key.array();
-        int keyAt = 0;
-        int keyLength = -1;
-        if (keys.hasBytes(row, keySerde)) {
-            keyBytes = keys.bytes();
-            keyAt = keys.at(row);
-            keyLength = keys.length(row);
-        } else if (!keys.isNull(row) || keySerde.convertsNull()) {
-            if (!serializer.writeKey(in, row, keySerde, key)) {
-                return;
-            }
-            keyBytes = key.array();
-            keyLength = serializer.lastLength(key);
-        }
-        Column values = in.values();
-        byte[] valueBytes = value.array();
-        int valueAt = 0;
-        int valueLength = -1;
-        if (changeCodec != null) {
-            if (!serializer.writeChange(in, row, changeCodec, valueSerde, value)) {
-                return;
-            }
-            valueBytes = value.array();
-            valueLength = value.size();
-        } else if (values.hasBytes(row, valueSerde)) {
-            valueBytes = values.bytes();
-            valueAt = values.at(row);
-            valueLength = values.length(row);
-        } else if (!values.isNull(row) || valueSerde.convertsNull()) {
-            if (!serializer.writeValue(in, row, valueSerde, value)) {
-                return;
-            }
-            valueBytes = value.array();
-            valueLength = serializer.lastLength(value);
-        }
-        if ((long) Math.max(0, keyLength) + Math.max(0, valueLength) > maxContentBytes
-                && isTooLarge(in, row, keyLength, valueLength)) {
-            serializer.tooLarge(
-                    in,
-                    row,
-                    SinkSerializer.copy(keyBytes, keyAt, keyLength),
-                    SinkSerializer.copy(valueBytes, valueAt, valueLength),
-                    bytes(in, row, keyLength, valueLength),
-                    topic.maxRecordBytes());
+    public void process(Row in) {
+        Row out = format.hasChanges() && !ChangeCodec.isChange(in) ? null : serialize(in);
+        if (out == null || !isAccepted(in, out)) {
             return;
         }
-        if (keyLength < 0 && topic.requiresKeys()) {
-            serializer.withoutKey(in, row, SinkSerializer.copy(valueBytes, valueAt, valueLength));
-            return;
-        }
-        int[] chosen = partitioner == null ? null : partitioner.partitions(name, in, row, topic.partitionCount());
-        if (chosen == null && isPartitionedByProducer) {
-            append(
-                    Outputs.TopicOutput.ANY_PARTITION,
-                    in,
-                    row,
-                    keyBytes,
-                    keyAt,
-                    keyLength,
-                    valueBytes,
-                    valueAt,
-                    valueLength);
-            return;
-        }
+        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, target.partitionCount());
         if (chosen == null) {
-            int partition = keyLength < 0
-                    ? partitionWithoutKey
-                    : PartitionHash.partition(
-                            keyBytes, keyAt, Math.max(0, keyLength - keyEndBytes), topic.partitionCount());
-            append(partition, in, row, keyBytes, keyAt, keyLength, valueBytes, valueAt, valueLength);
+            target.append(partition(out), out);
             return;
         }
         for (int partition : chosen) {
-            append(partition, in, row, keyBytes, keyAt, keyLength, valueBytes, valueAt, valueLength);
+            target.append(partition, out);
         }
     }
 
-    private void append(
-            int partition,
-            RecordBatch in,
-            int row,
-            byte[] keyBytes,
-            int keyAt,
-            int keyLength,
-            byte[] valueBytes,
-            int valueAt,
-            int valueLength) {
-        topic.append(
-                partition,
-                in.timestampMs(row),
-                keyBytes,
-                keyAt,
-                keyLength,
-                valueBytes,
-                valueAt,
-                valueLength,
-                serializer.headers(in, row));
+    /** Returns the record as bytes, with the headers that the serdes have added. Null if it is to be skipped. */
+    private @Nullable Row serialize(Row in) {
+        Headers headers = usesHeaders ? new RecordHeaders(in.headers()) : null;
+        if (usesHeaders) {
+            format.key().setHeaders(headers);
+            format.value().setHeaders(headers);
+        }
+        Field keyBytes = null;
+        try {
+            keyBytes = serialize(in.key(), format.key(), key);
+            Field valueBytes = serializeValue(in);
+            List<Header> written = headers == null ? in.headers() : List.of(headers.toArray());
+            return new Row(keyBytes, valueBytes, in.timestampMs(), written, in.origin());
+        } catch (RuntimeException e) {
+            SerializationExceptionOrigin side =
+                    keyBytes == null ? SerializationExceptionOrigin.KEY : SerializationExceptionOrigin.VALUE;
+            policy.handleUnserializable(node.name(), topic, in, e, side);
+            return null;
+        }
     }
 
-    private boolean isTooLarge(RecordBatch in, int row, int keyLength, int valueLength) {
-        return bytes(in, row, keyLength, valueLength) > topic.maxRecordBytes();
+    private Field serializeValue(Row in) {
+        if (!format.hasValues()) {
+            return in.value().isNull() ? Field.NULL : OmittedValueSerde.PRESENT;
+        }
+        if (!format.hasChanges()) {
+            return serialize(in.value(), format.value(), value);
+        }
+        value.clear();
+        changes.encode(in, format.value(), value);
+        return Field.of(value.array(), 0, value.size(), format.value());
+    }
+
+    private static Field serialize(Field field, Codec<?> codec, ByteSink buffer) {
+        if (!codec.convertsNull()) {
+            return field.isNull() ? Field.NULL : field.serialized(codec, buffer);
+        }
+        buffer.clear();
+        boolean hasBytes = SerdeMismatch.writeNullable(codec, field.get(), buffer);
+        return hasBytes ? Field.of(buffer.array(), 0, buffer.size(), codec) : Field.NULL;
+    }
+
+    /** Returns false if the topic would reject the record, and the exception handler skips it. */
+    private boolean isAccepted(Row in, Row out) {
+        RuntimeException refusal;
+        if (sizeBytes(out) > target.maxRecordBytes()) {
+            refusal = new RecordTooLarge(topic, sizeBytes(out), target.maxRecordBytes());
+        } else if (out.key().isNull() && target.requiresKeys()) {
+            refusal = new MissingKey(topic);
+        } else {
+            return true;
+        }
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                topic,
+                null,
+                in.timestampMs(),
+                out.key().copyOfBytes(),
+                out.value().copyOfBytes(),
+                new RecordHeaders(in.headers()));
+        policy.handleRejected(node.name(), in, record, refusal);
+        return false;
     }
 
     /** Returns an upper bound for the size of a batch that contains only this record. */
-    private long bytes(RecordBatch in, int row, int keyLength, int valueLength) {
-        long bytes = OVERHEAD_BYTES + Math.max(0, keyLength) + (long) Math.max(0, valueLength);
-        for (Header header : serializer.headers(in, row)) {
+    private static long sizeBytes(Row out) {
+        long bytes = OVERHEAD_BYTES
+                + Math.max(0, out.key().length())
+                + (long) Math.max(0, out.value().length());
+        for (int i = 0; i < out.headers().size(); i++) {
+            Header header = out.headers().get(i);
             byte[] of = header.value();
             bytes += 10 + 3L * header.key().length() + (of == null ? 0 : of.length);
         }
         return bytes;
+    }
+
+    private int partition(Row out) {
+        Field bytes = out.key();
+        if (keyEndBytes == 0 && target.hasPartitioner()) {
+            return SinkTarget.ANY_PARTITION;
+        }
+        if (!bytes.isNull()) {
+            int length = Math.max(0, bytes.length() - keyEndBytes);
+            return PartitionHash.partition(bytes.bytes(), bytes.at(), length, target.partitionCount());
+        }
+        int sticky = (int) (bytesWithoutKey / STICKY_BYTES % target.partitionCount());
+        // A step of several partitions could skip some of them for ever.
+        bytesWithoutKey += Math.min(sizeBytes(out), STICKY_BYTES);
+        return sticky;
     }
 }

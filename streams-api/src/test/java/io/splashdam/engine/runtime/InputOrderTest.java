@@ -4,59 +4,129 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.task.DefaultSerdes;
+import io.splashdam.engine.testing.MemoryLog;
+import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.streams.StreamsBuilder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class InputOrderTest {
-    private static final List<TopicPartition> PARTITIONS =
-            List.of(new TopicPartition("a", 0), new TopicPartition("b", 0), new TopicPartition("c", 0));
+/** Runs a task with three inputs, whose records and ends the test controls. */
+class InputOrderTest implements RecordSource {
+    private static final List<String> TOPICS = List.of("a", "b", "c");
+
+    private final Set<String> ended = new HashSet<>();
+
+    /** The timestamps by topic. The index in the list is the offset. */
+    private final Map<String, List<Long>> written = new HashMap<>();
+
+    private final Map<String, Integer> processed = new HashMap<>();
+    private final List<Long> timestamps = new ArrayList<>();
+    private final MemoryLog log = new MemoryLog(1);
+    private boolean isChecking;
+
+    private Engine start(long maxIdleMs) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(TOPICS)
+                .processValues(() -> record -> onRecord(record.key(), record.timestamp()));
+        ProcessorTopology topology = builder.build();
+        var serdes = new DefaultSerdes(Serdes.String(), Serdes.String(), Map.of("max.task.idle.ms", maxIdleMs));
+        var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
+        TaskPlan plan = TaskPlan.of(topology, log::partitionCount);
+        Engine engine = new Engine(topology, plan, config, log, (task, specs) -> {
+            throw new AssertionError("The topology has no stores");
+        });
+        engine.attach(this, new WorkLimit(1_000, 1_000, 1_000));
+        engine.start(plan.groups().get(0));
+        TOPICS.forEach(topic -> written.put(topic, new ArrayList<>()));
+        return engine;
+    }
+
+    private void onRecord(String topic, long timestampMs) {
+        int offset = processed.merge(topic, 1, Integer::sum) - 1;
+        assertThat(timestampMs).isEqualTo(written.get(topic).get(offset));
+        timestamps.add(timestampMs);
+        for (String other : isChecking ? TOPICS : List.<String>of()) {
+            int next = processed.getOrDefault(other, 0);
+            if (!other.equals(topic) && next < written.get(other).size()) {
+                assertThat(timestampMs).isLessThanOrEqualTo(written.get(other).get(next));
+            } else if (!other.equals(topic)) {
+                assertThat(ended).contains(other);
+            }
+        }
+    }
+
+    private void add(Engine engine, String topic, int valueBytes, long... timestampsMs) {
+        List<Long> times = written.get(topic);
+        SourceBatch batch = new SourceBatch();
+        RecordBatch rows = batch.begin(new TopicPartition(topic, 0), times.size());
+        for (long timestampMs : timestampsMs) {
+            rows.keys().addBytes(topic.getBytes(StandardCharsets.UTF_8), 0, 1);
+            rows.values().addBytes(new byte[valueBytes], 0, valueBytes);
+            rows.endRow(timestampMs, rows.count());
+            times.add(timestampMs);
+        }
+        batch.end(times.size(), 1);
+        engine.add(batch);
+    }
+
+    private static void process(Engine engine, long nowMs) {
+        engine.punctuate(nowMs);
+        do {
+            engine.processTurn();
+        } while (engine.hasNext());
+    }
 
     @Test
     void taskWaitsUntilAPartitionHasBeenEmptyForTheIdleTime() {
-        InputOrder order = new InputOrder(PARTITIONS.subList(0, 2), 100, 1_000);
-        List<Long> processed = new ArrayList<>();
-        Consumer<SourceBatch> task = batch -> processed.add(batch.records().timestampMs(0));
+        ended.addAll(TOPICS);
+        Engine engine = start(100);
+        process(engine, 900);
+        add(engine, "a", 1, 7);
+        process(engine, 999);
+        add(engine, "b", 1, 5);
 
-        order.take(record(0, 7, 1), InputOrder.ALL_READ, task);
-        order.wallClock(1_099);
-        order.take(record(1, 5, 1), InputOrder.ALL_READ, task);
-        order.wallClock(1_198);
-        order.release(InputOrder.ALL_READ, task);
-        assertThat(processed).containsExactly(5L);
-
-        order.wallClock(1_199);
-        order.release(InputOrder.ALL_READ, task);
-        assertThat(processed).containsExactly(5L, 7L);
+        process(engine, 1_000);
+        process(engine, 1_099);
+        assertThat(timestamps).containsExactly(5L);
+        assertThat(engine.idlingSinceMs()).containsValue(999L);
+        process(engine, 1_100);
+        assertThat(timestamps).containsExactly(5L, 7L);
+        assertThat(engine.idlingSinceMs()).isEmpty();
     }
 
     @Test
-    void fullPartitionIsPausedWhileTheTaskIsIdling() {
-        InputOrder order = new InputOrder(PARTITIONS.subList(0, 2), 100, 1_000);
+    void fullPartitionIsPausedWhileAnotherOneLags() {
+        Engine engine = start(0);
+        add(engine, "a", 5 << 20, 7);
 
-        order.take(record(0, 7, (int) InputOrder.MAX_WAITING_BYTES + 1), InputOrder.ALL_READ, batch -> {});
-        assertThat(order.fullPartitions()).containsExactly(PARTITIONS.get(0));
+        process(engine, 1_000);
 
-        order.wallClock(1_100);
-        assertThat(order.fullPartitions()).isEmpty();
+        assertThat(timestamps).isEmpty();
+        assertThat(engine.partitionsToPause()).containsExactly(new TopicPartition("a", 0));
     }
 
-    private static SourceBatch record(int partition, long timestampMs, int valueBytes) {
-        SourceBatch batch = new SourceBatch();
-        RecordBatch rows = batch.begin(PARTITIONS.get(partition), 0);
-        rows.keys().addNull();
-        rows.values().addBytesOrNull(new byte[valueBytes]);
-        rows.endRow(timestampMs, 0);
-        batch.end(1, valueBytes);
-        return batch;
+    @Test
+    void withoutIdlingALaggingPartitionIsNotAwaited() {
+        Engine engine = start(-1);
+        add(engine, "a", 1, 7);
+        add(engine, "b", 1, 5);
+
+        process(engine, 1_000);
+
+        assertThat(timestamps).containsExactly(5L, 7L);
     }
 
     static long[] seeds() {
@@ -68,70 +138,49 @@ class InputOrderTest {
     @MethodSource("seeds")
     void oldestRecordComesNextAndOffsetsHaveNoGap(long seed) {
         Random random = new Random(seed);
-        InputOrder order = new InputOrder(PARTITIONS, 0, 0);
-        // The timestamps by partition. The index in the list is the offset.
-        Map<TopicPartition, List<Long>> written = new HashMap<>();
-        PARTITIONS.forEach(partition -> written.put(partition, new ArrayList<>()));
-        Map<TopicPartition, Long> processed = new HashMap<>();
+        Engine engine = start(0);
+        isChecking = true;
         for (int step = 0; step < 60; step++) {
-            Set<TopicPartition> ended = PARTITIONS.stream()
-                    .filter(partition -> random.nextInt(4) == 0)
-                    .collect(Collectors.toSet());
-            if (random.nextInt(6) == 0) {
-                order.release(InputOrder.ALL_READ, batch -> check(batch, written, processed, Set.copyOf(PARTITIONS)));
-                assertThat(order.isEmpty()).isTrue();
-            } else {
-                order.take(
-                        batch(PARTITIONS.get(random.nextInt(3)), written, random),
-                        ended::contains,
-                        batch -> check(batch, written, processed, ended));
-            }
+            ended.clear();
+            TOPICS.stream().filter(topic -> random.nextInt(3) == 0).forEach(ended::add);
+            String topic = TOPICS.get(random.nextInt(3));
+            long fromMs = written.get(topic).size() * 10L;
+            add(
+                    engine,
+                    topic,
+                    1,
+                    random.longs(random.nextInt(6), fromMs, fromMs + 50).toArray());
+            process(engine, 0);
+            engine.commit();
+            log.committedOffsets("test")
+                    .forEach((partition, offset) ->
+                            assertThat(offset).isEqualTo((long) processed.getOrDefault(partition.topic(), 0)));
         }
-        order.release(InputOrder.ALL_READ, batch -> check(batch, written, processed, Set.copyOf(PARTITIONS)));
-        PARTITIONS.forEach(partition -> assertThat(processed.getOrDefault(partition, 0L))
-                .isEqualTo((long) written.get(partition).size()));
+        ended.addAll(TOPICS);
+        process(engine, 0);
+
+        TOPICS.forEach(topic -> assertThat(written.get(topic)).hasSize(processed.getOrDefault(topic, 0)));
     }
 
-    private static SourceBatch batch(TopicPartition partition, Map<TopicPartition, List<Long>> written, Random random) {
-        List<Long> times = written.get(partition);
-        SourceBatch batch = new SourceBatch();
-        long base = times.size();
-        RecordBatch rows = batch.begin(partition, base);
-        for (int row = 0; row < random.nextInt(6); row++) {
-            long timestampMs = times.size() * 10L + random.nextInt(50);
-            rows.keys().addNull();
-            byte[] value = {(byte) times.size()};
-            rows.values().addBytes(value, 0, 1);
-            rows.endRow(timestampMs, row);
-            times.add(timestampMs);
-        }
-        batch.end(times.size(), 1);
-        return batch;
+    @Override
+    public boolean isReadToEnd(TopicPartition partition) {
+        return ended.contains(partition.topic());
     }
 
-    private static void check(
-            SourceBatch batch,
-            Map<TopicPartition, List<Long>> written,
-            Map<TopicPartition, Long> processed,
-            Set<TopicPartition> ended) {
-        RecordBatch rows = batch.records();
-        for (int row = 0; row < rows.count(); row++) {
-            long offset = batch.baseOffset() + rows.origin(row);
-            assertThat(offset).isEqualTo(processed.getOrDefault(batch.partition(), 0L));
-            assertThat(rows.values().bytes()[rows.values().at(row)]).isEqualTo((byte) offset);
-            long timestampMs = rows.timestampMs(row);
-            for (TopicPartition other : PARTITIONS) {
-                int next = (int) (long) processed.getOrDefault(other, 0L);
-                if (next < written.get(other).size()) {
-                    assertThat(timestampMs)
-                            .isLessThanOrEqualTo(written.get(other).get(next));
-                } else {
-                    assertThat(ended.contains(other) || other.equals(batch.partition()))
-                            .isTrue();
-                }
-            }
-            processed.put(batch.partition(), offset + 1);
-        }
-        assertThat(batch.nextOffset()).isEqualTo(processed.getOrDefault(batch.partition(), 0L));
+    @Override
+    public void assign(TopicPartition partition, long offset) {}
+
+    @Override
+    public @Nullable SourceBatch poll(long timeoutMs) {
+        return null;
     }
+
+    @Override
+    public void pause(Set<TopicPartition> partitions) {}
+
+    @Override
+    public void wakeup() {}
+
+    @Override
+    public void close() {}
 }

@@ -112,15 +112,13 @@ class CrashTest {
             engine.startWorkers(random.nextInt(3));
             SourceBatch batch = new SourceBatch();
             while (advance(log, engine, offsets, batch, random)) {
-                while (engine.hasUndelivered() && random.nextInt(5) < 2) {
-                    engine.deliverOldest();
+                while (random.nextInt(5) < 3) {
+                    engine.processTurn();
                 }
                 if (random.nextInt(4) == 0) {
                     engine.beginCommit(() -> {});
                 }
-                if (engine.isCommitComplete()) {
-                    engine.finishCommit();
-                }
+                engine.finishCommitIfComplete();
                 if (random.nextInt(12) == 0) {
                     engine.commit();
                 }
@@ -131,7 +129,7 @@ class CrashTest {
                     throw new Crash();
                 }
             }
-            engine.deliverAll();
+            engine.processQueued();
             engine.commit();
             engine.writeStores();
             return true;
@@ -151,7 +149,7 @@ class CrashTest {
             if (next < log.records(partition).size()) {
                 TopologyTestDriver.fill(
                         batch, partition, next, log.records(partition).get((int) next));
-                engine.process(batch);
+                engine.add(batch);
                 offsets.put(partition, next + 1);
                 return true;
             }

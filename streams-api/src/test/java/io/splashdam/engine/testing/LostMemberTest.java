@@ -53,9 +53,6 @@ class LostMemberTest {
         }
 
         @Override
-        public void pause(boolean isOn) {}
-
-        @Override
         public void requestShutdown() {}
 
         @Override
@@ -71,6 +68,11 @@ class LostMemberTest {
 
         @Override
         public void pause(Set<TopicPartition> partitions) {}
+
+        @Override
+        public boolean isReadToEnd(TopicPartition partition) {
+            return true;
+        }
 
         @Override
         public void wakeup() {}

@@ -263,7 +263,7 @@ class WatermarkWalkTest {
                         offsets.get(partition) < log.records(partition).size())
                 .toList();
         if (open.isEmpty()) {
-            engine.processWaiting();
+
             return false;
         }
         TopicPartition partition = open.get(random == null ? 0 : random.nextInt(open.size()));

@@ -133,8 +133,7 @@ public final class PartitionedDriver implements AutoCloseable {
             if (reader != null) {
                 fill(next, committed(next));
                 reader.process(batch);
-                reader.deliverAll();
-                reader.processWaiting();
+
                 reader.commit();
             }
             fillGlobals();

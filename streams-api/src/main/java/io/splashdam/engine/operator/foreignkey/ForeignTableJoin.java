@@ -1,15 +1,14 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends each change of the right table to the partitions of all left rows that refer to the changed row. Owned by the
@@ -22,7 +21,6 @@ public final class ForeignTableJoin implements Operator {
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
     private final ByteSink bytes = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
 
     private ForeignTableJoin(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
@@ -30,7 +28,6 @@ public final class ForeignTableJoin implements Operator {
         this.subscriptions = new SubscriptionStore(context, join);
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
-        clear();
     }
 
     /** Returns a factory for the operator. */
@@ -38,42 +35,17 @@ public final class ForeignTableJoin implements Operator {
         return context -> new ForeignTableJoin(context, join);
     }
 
-    private void clear() {
-        out.clear();
-        out.keys().serde(keySerde);
-    }
-
     @Override
-    public void process(RecordBatch in) {
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (in.keys().isNull(row) || in.isSuperseded(row)) {
-                taskProgress.recordDropped();
-                continue;
-            }
-            byte[] value = value(in, row);
-            for (SubscriptionMessage subscription : subscriptions.of(in.keys(), row)) {
-                out.keys().addBytes(subscription.primaryKey(), 0, subscription.primaryKey().length);
-                out.values()
-                        .addObject(
-                                new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition()));
-                out.endRowLike(in, row);
-                if (out.isFull()) {
-                    output.forward(out);
-                    clear();
-                }
-            }
+    public void process(Row in) {
+        if (in.key().isNull() || in.isSuperseded()) {
+            taskProgress.recordDropped();
+            return;
         }
-        output.forward(out);
-        clear();
-    }
-
-    private byte @Nullable [] value(RecordBatch in, int row) {
-        if (in.values().get(row) == null) {
-            return null;
+        byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);
+        for (SubscriptionMessage subscription : subscriptions.of(in.key())) {
+            output.forward(in.with(
+                    Field.of(subscription.primaryKey(), keySerde),
+                    Field.of(new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition()))));
         }
-        bytes.clear();
-        in.values().serialize(row, foreignValueSerde, bytes);
-        return Arrays.copyOf(bytes.array(), bytes.size());
     }
 }

@@ -1,14 +1,17 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +26,6 @@ public final class ResponseJoin implements Operator {
     private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
     private final ByteSink bytes = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
@@ -40,25 +42,21 @@ public final class ResponseJoin implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        table.find(in.keys(), in.count());
-        out.clear();
-        out.keys().borrow(in.keys());
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (!(in.values().get(row) instanceof SubscriptionResponse response)) {
-                throw new IllegalStateException("Expected a response, but found none");
-            }
-            ValueHash now = SubscriptionSender.hash(table.values(), row, valueSerde, bytes);
-            if (now == null ? response.hash() != null : !now.equals(response.hash())) {
-                taskProgress.recordDropped();
-                continue;
-            }
-            out.keys().addRow(in.keys(), row);
-            out.values().addObject(joined(in.keys().get(row), table.values().get(row), response.foreignValue()));
-            out.endRowLike(in, row);
+    public void process(Row in) {
+        if (!(in.value().get() instanceof SubscriptionResponse response)) {
+            throw new IllegalStateException("Expected a response, but found none");
         }
-        output.forward(out);
+        Field left = table.findLatest(in.key()).value();
+        if (Objects.equals(SubscriptionSender.hash(left, valueSerde, bytes), response.hash())) {
+            output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
+        } else {
+            taskProgress.recordDropped();
+        }
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        table.readAhead(keys);
     }
 
     private @Nullable Object joined(@Nullable Object key, @Nullable Object left, byte @Nullable [] foreignValue) {

@@ -1,18 +1,18 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Responds to subscriptions with the current values of the right table. Each batch requires one lookup. Owned by the
+ * Responds to subscriptions with the current values of the right table.  Owned by the
  * task's thread.
  */
 public final class SubscriptionJoin implements Operator {
@@ -21,7 +21,6 @@ public final class SubscriptionJoin implements Operator {
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
     private final ByteSink bytes = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
 
     private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
@@ -36,55 +35,32 @@ public final class SubscriptionJoin implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        table.find(in.keys(), in.count());
-        out.clear();
-        out.keys().serde(keySerde);
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (in.values().get(row) instanceof SubscriptionMessage subscription) {
-                respond(in, row, subscription);
-            }
+    public void process(Row in) {
+        if (!(in.value().get() instanceof SubscriptionMessage subscription)) {
+            return;
         }
-        output.forward(out);
-    }
-
-    private void respond(RecordBatch in, int row, SubscriptionMessage subscription) {
-        // isNull does not deserialize the value.
-        boolean isFound = !table.values().isNull(row);
-        switch (subscription.instruction()) {
-            case DELETE_KEY_NO_PROPAGATE -> {}
-            case DELETE_KEY_AND_PROPAGATE -> add(in, row, subscription, isFound, null);
-            case PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE -> add(in, row, subscription, isFound, found(row, isFound));
-            case PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE -> {
-                if (isFound) {
-                    add(in, row, subscription, true, found(row, true));
-                }
-            }
+        TableView.Found found = in.key().isNull() ? TableView.Found.NOTHING : table.findLatest(in.key());
+        boolean isFound = !found.value().isNull();
+        boolean isAnswered = switch (subscription.instruction()) {
+            case DELETE_KEY_NO_PROPAGATE -> false;
+            case DELETE_KEY_AND_PROPAGATE, PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE -> true;
+            case PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE -> isFound;
+        };
+        if (isAnswered) {
+            byte[] value = isFound && !subscription.instruction().isDeletion()
+                    ? found.value().toArray(foreignValueSerde, bytes)
+                    : null;
+            output.forward(new Row(
+                    Field.of(subscription.primaryKey(), keySerde),
+                    Field.of(new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition())),
+                    isFound ? Math.max(in.timestampMs(), found.timestampMs()) : in.timestampMs(),
+                    in.headers(),
+                    in.origin()));
         }
     }
 
-    private byte @Nullable [] found(int row, boolean isFound) {
-        if (!isFound) {
-            return null;
-        }
-        bytes.clear();
-        table.values().serialize(row, foreignValueSerde, bytes);
-        return Arrays.copyOf(bytes.array(), bytes.size());
-    }
-
-    private void add(
-            RecordBatch in,
-            int row,
-            SubscriptionMessage subscription,
-            boolean isFound,
-            byte @Nullable [] foreignValue) {
-        out.keys().addBytes(subscription.primaryKey(), 0, subscription.primaryKey().length);
-        out.values()
-                .addObject(
-                        new SubscriptionResponse(subscription.hash(), foreignValue, subscription.primaryPartition()));
-        long timestampMs = in.timestampMs(row);
-        out.endRow(isFound ? Math.max(timestampMs, table.timestampMs(row)) : timestampMs, in.origin(row));
-        out.setLastHeaders(in.headers(row));
+    @Override
+    public void readAhead(NextKeys keys) {
+        table.readAhead(keys);
     }
 }

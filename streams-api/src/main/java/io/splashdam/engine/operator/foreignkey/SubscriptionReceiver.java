@@ -1,10 +1,11 @@
 package io.splashdam.engine.operator.foreignkey;
 
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 
@@ -13,7 +14,6 @@ public final class SubscriptionReceiver implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final SubscriptionStore subscriptions;
-    private final RecordBatch out = new RecordBatch();
 
     private SubscriptionReceiver(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
@@ -27,28 +27,25 @@ public final class SubscriptionReceiver implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.clear();
-        out.keys().borrow(in.keys());
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (!(in.values().get(row) instanceof SubscriptionMessage subscription)) {
-                throw new IllegalStateException("Expected a subscription, but found none");
-            }
-            boolean hasKey = !in.keys().isNull(row);
-            if (!hasKey && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE) {
-                taskProgress.recordDropped();
-                continue;
-            }
-            if (hasKey && subscription.instruction().isDeletion()) {
-                subscriptions.delete(in.keys(), row, subscription);
-            } else if (hasKey) {
-                subscriptions.put(in.keys(), row, subscription, in.timestampMs(row));
-            }
-            out.keys().addRow(in.keys(), row);
-            out.values().addObject(subscription);
-            out.endRowLike(in, row);
+    public void process(Row in) {
+        if (!(in.value().get() instanceof SubscriptionMessage subscription)) {
+            throw new IllegalStateException("Expected a subscription, but found none");
         }
-        output.forward(out);
+        boolean hasKey = !in.key().isNull();
+        if (!hasKey && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE) {
+            taskProgress.recordDropped();
+            return;
+        }
+        if (hasKey && subscription.instruction().isDeletion()) {
+            subscriptions.delete(in.key(), subscription);
+        } else if (hasKey) {
+            subscriptions.put(in.key(), subscription, in.timestampMs());
+        }
+        output.forward(in);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 }

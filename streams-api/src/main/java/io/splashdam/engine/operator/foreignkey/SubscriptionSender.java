@@ -1,11 +1,11 @@
 package io.splashdam.engine.operator.foreignkey;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.engine.serde.Codec;
@@ -28,7 +28,6 @@ public final class SubscriptionSender implements Operator {
     private final BiFunction<@Nullable Object, Object, @Nullable Object> extractor;
     private final boolean isLeft;
     private final ByteSink bytes = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
 
     // The topology determines the types. If they do not match, the exception names this operator.
     @SuppressWarnings("unchecked")
@@ -49,54 +48,46 @@ public final class SubscriptionSender implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.clear();
-        Column olds = in.oldValues();
-        for (int row = 0; row < in.count(); row++) {
-            if (in.keys().isNull(row) || in.isSuperseded(row)) {
-                taskProgress.recordDropped();
-                continue;
-            }
-            in.currentRow(row);
-            Object key = in.keys().get(row);
-            Object before = olds == null ? null : olds.get(row);
-            Object now = in.values().get(row);
-            Object foreignBefore = before == null ? null : extractor.apply(key, before);
-            Object foreignNow = now == null ? null : extractor.apply(key, now);
-            if (isLeft) {
-                left(in, row, before != null || now != null, foreignBefore, foreignNow);
-            } else {
-                inner(in, row, now != null, foreignBefore, foreignNow);
-            }
+    public void process(Row in) {
+        if (in.key().isNull() || in.isSuperseded()) {
+            taskProgress.recordDropped();
+            return;
         }
-        output.forward(out);
+        Object key = in.key().get();
+        Object before = in.oldObject();
+        Object now = in.value().get();
+        Object foreignBefore = before == null ? null : extractor.apply(key, before);
+        Object foreignNow = now == null ? null : extractor.apply(key, now);
+        if (isLeft) {
+            left(in, before != null || now != null, foreignBefore, foreignNow);
+        } else {
+            inner(in, now != null, foreignBefore, foreignNow);
+        }
     }
 
-    private void left(
-            RecordBatch in, int row, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
+    private void left(Row in, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
         if (!isThere) {
             return;
         }
         if (foreignBefore != null && !isSame(foreignBefore, foreignNow)) {
-            send(in, row, foreignBefore, Instruction.DELETE_KEY_NO_PROPAGATE);
+            send(in, foreignBefore, Instruction.DELETE_KEY_NO_PROPAGATE);
         }
-        send(in, row, foreignNow, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
+        send(in, foreignNow, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
     }
 
-    private void inner(
-            RecordBatch in, int row, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
+    private void inner(Row in, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
         if (isThere && foreignNow == null) {
             taskProgress.recordDropped();
         }
         if (foreignNow == null) {
             if (foreignBefore != null) {
-                send(in, row, foreignBefore, Instruction.DELETE_KEY_AND_PROPAGATE);
+                send(in, foreignBefore, Instruction.DELETE_KEY_AND_PROPAGATE);
             }
         } else if (foreignBefore != null && !isSame(foreignBefore, foreignNow)) {
-            send(in, row, foreignBefore, Instruction.DELETE_KEY_NO_PROPAGATE);
-            send(in, row, foreignNow, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
+            send(in, foreignBefore, Instruction.DELETE_KEY_NO_PROPAGATE);
+            send(in, foreignNow, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
         } else {
-            send(in, row, foreignNow, Instruction.PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE);
+            send(in, foreignNow, Instruction.PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE);
         }
     }
 
@@ -110,23 +101,18 @@ public final class SubscriptionSender implements Operator {
         return Arrays.copyOf(bytes.array(), bytes.size());
     }
 
-    private void send(RecordBatch in, int row, @Nullable Object foreignKey, Instruction instruction) {
-        bytes.clear();
-        in.keys().serialize(row, keySerde, bytes);
-        byte[] primaryKey = Arrays.copyOf(bytes.array(), bytes.size());
-        out.keys().addObject(foreignKey);
-        out.values()
-                .addObject(new SubscriptionMessage(
-                        hash(in.values(), row, valueSerde, bytes), instruction, primaryKey, partition));
-        out.endRowLike(in, row);
+    private void send(Row in, @Nullable Object foreignKey, Instruction instruction) {
+        byte[] primaryKey = in.key().toArray(keySerde, bytes);
+        ValueHash hash = hash(in.value(), valueSerde, bytes);
+        output.forward(in.with(
+                Field.of(foreignKey), Field.of(new SubscriptionMessage(hash, instruction, primaryKey, partition))));
     }
 
-    static @Nullable ValueHash hash(Column values, int row, Codec<?> serde, ByteSink bytes) {
-        if (values.get(row) == null) {
+    static @Nullable ValueHash hash(Field value, Codec<?> serde, ByteSink buffer) {
+        if (value.get() == null) {
             return null;
         }
-        bytes.clear();
-        values.serialize(row, serde, bytes);
-        return ValueHash.of(bytes.array(), 0, bytes.size());
+        Field bytes = value.serialized(serde, buffer);
+        return ValueHash.of(bytes.bytes(), bytes.at(), bytes.length());
     }
 }

@@ -1,6 +1,6 @@
 package io.splashdam.engine.operator.foreignkey;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -31,9 +31,9 @@ final class SubscriptionStore {
         this.foreignKeySerde = join.foreignKeyCodec(context);
     }
 
-    private byte[] key(Column foreignKeys, int row, byte[] primaryKey) {
+    private byte[] key(Field foreignKey, byte[] primaryKey) {
         bytes.clear();
-        foreignKeys.serialize(row, foreignKeySerde, bytes);
+        foreignKey.serialize(foreignKeySerde, bytes);
         return ByteBuffer.allocate(Integer.BYTES + bytes.size() + primaryKey.length)
                 .putInt(bytes.size())
                 .put(bytes.array(), 0, bytes.size())
@@ -41,21 +41,21 @@ final class SubscriptionStore {
                 .array();
     }
 
-    void put(Column foreignKeys, int row, SubscriptionMessage subscription, long timestampMs) {
-        byte[] key = key(foreignKeys, row, subscription.primaryKey());
+    void put(Field foreignKey, SubscriptionMessage subscription, long timestampMs) {
+        byte[] key = key(foreignKey, subscription.primaryKey());
         bytes.clear();
         bytes.writeLong(timestampMs);
         SubscriptionMessage.MessageSerde.INSTANCE.serialize(subscription, bytes);
         store.put(store.slot(key, 0, key.length), bytes.array(), 0, bytes.size());
     }
 
-    void delete(Column foreignKeys, int row, SubscriptionMessage subscription) {
-        store.delete(key(foreignKeys, row, subscription.primaryKey()));
+    void delete(Field foreignKey, SubscriptionMessage subscription) {
+        store.delete(key(foreignKey, subscription.primaryKey()));
     }
 
-    /** Returns the subscriptions for the foreign key of a row, in the order of the bytes of the left keys. */
-    List<SubscriptionMessage> of(Column foreignKeys, int row) {
-        byte[] prefix = key(foreignKeys, row, new byte[0]);
+    /** Returns the subscriptions for a foreign key, in the order of the bytes of the left keys. */
+    List<SubscriptionMessage> of(Field foreignKey) {
+        byte[] prefix = key(foreignKey, new byte[0]);
         List<SubscriptionMessage> found = new ArrayList<>();
         try (StateCursor cursor = store.range(prefix, null)) {
             while (cursor.next() && startsWith(cursor.key(), prefix)) {

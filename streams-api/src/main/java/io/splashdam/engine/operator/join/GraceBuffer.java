@@ -1,11 +1,12 @@
 package io.splashdam.engine.operator.join;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.BufferedChange;
 import io.splashdam.engine.serde.Codec;
@@ -14,7 +15,6 @@ import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,6 @@ public final class GraceBuffer implements Operator {
 
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
-    private final TaskProgress taskProgress;
     private final Operator join;
     private final KeyValueStore store;
     private final Codec<?> keySerde;
@@ -45,8 +44,6 @@ public final class GraceBuffer implements Operator {
     private final long graceMs;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
-    private final RecordBatch alone = new RecordBatch();
     private boolean isRestored;
     private long streamTimeMs = TaskProgress.NONE;
     private int number;
@@ -56,13 +53,12 @@ public final class GraceBuffer implements Operator {
     private GraceBuffer(OperatorContext context, GraceConfig held, Operator join) {
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
-        this.taskProgress = context.progress();
+
         this.join = join;
         this.store = context.store(held.store());
         this.keySerde = context.keyCodec(held.store(), held.keySerde());
         this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
         this.graceMs = held.graceMs();
-        clear();
     }
 
     /**
@@ -84,101 +80,49 @@ public final class GraceBuffer implements Operator {
         return context -> new GraceBuffer(context, held, join.create(context));
     }
 
-    private void clear() {
-        out.clear();
-        out.keys().serde(keySerde);
-        out.values().serde(valueSerde);
-    }
-
     @Override
-    public void process(RecordBatch in) {
+    public void process(Row in) {
         restore();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            boolean isWhole = !in.keys().isNull(row) && !in.values().isNull(row);
-            if (!isWhole || in.timestampMs(row) < streamTimeMs - graceMs) {
-                forwardAtOnce(in, row);
-            } else {
-                hold(in, row);
-                release();
-            }
-            if (out.isFull()) {
-                forward();
-            }
+        if (in.key().isNull() || in.value().isNull() || in.timestampMs() < streamTimeMs - graceMs) {
+            join.process(in);
+        } else {
+            hold(in);
+            release();
         }
-        forward();
     }
 
     @Override
     public boolean endInput() {
         restore();
-        boolean hasForwarded = false;
-        if (streamTimeMs != TaskProgress.NONE) {
-            streamTimeMs += graceMs;
-            release();
-            hasForwarded = out.count() > 0;
-            forward();
+        if (streamTimeMs == TaskProgress.NONE) {
+            return false;
         }
-        return hasForwarded;
+        streamTimeMs += graceMs;
+        return release();
     }
 
-    private void forward() {
-        if (out.count() > 0) {
-            if (operatorFailureHandler == null) {
-                join.process(out);
-            } else {
-                forwardGuarded(operatorFailureHandler);
-            }
-            clear();
-        }
-    }
-
-    /**
-     * Passes the records to the join one by one. If the joiner throws an exception, the record that it was called with
-     * is skipped, not the record whose arrival ended the delay.
-     */
-    private void forwardGuarded(OperatorFailureHandler decides) {
-        for (int row = 0; row < out.count(); row++) {
-            alone.viewRow(out, row);
-            try {
-                join.process(alone);
-            } catch (OperatorFailure e) {
-                throw e;
-            } catch (RuntimeException e) {
-                decides.handleFailure(name, alone, 0, e);
-            }
-        }
-    }
-
-    private void forwardAtOnce(RecordBatch in, int row) {
-        out.keys().addObject(in.keys().get(row));
-        out.values().addObject(in.values().get(row));
-        out.endRowLike(in, row);
-    }
-
-    private void hold(RecordBatch in, int row) {
-        long timeMs = in.timestampMs(row);
+    private void hold(Row in) {
+        long timeMs = in.timestampMs();
         streamTimeMs = Math.max(streamTimeMs, timeMs);
         firstHeldMs = Math.min(firstHeldMs, timeMs);
         number = (number + 1) & Integer.MAX_VALUE;
         key.clear();
         key.writeByte(0);
         key.writeLong(timeMs);
-        in.keys().serialize(row, keySerde, key);
+        in.key().serialize(keySerde, key);
         key.writeInt(number);
+        byte[] content = in.value().toArray(valueSerde, value);
+        BufferedChange.Source source = BufferedChange.Source.of(in.origin());
         value.clear();
-        in.values().serialize(row, valueSerde, value);
-        byte[] content = Arrays.copyOf(value.array(), value.size());
-        BufferedChange.Source source = BufferedChange.Source.of(taskProgress, in.origin(row));
-        value.clear();
-        new BufferedChange(0, timeMs, source, in.headers(row), null, null, content).write(value);
+        new BufferedChange(0, timeMs, source, in.headers(), null, null, content).write(value);
         store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
     }
 
-    private void release() {
+    /** Joins the records whose delay has ended. Returns false if there are none. */
+    private boolean release() {
         long dueMs = streamTimeMs - graceMs;
         if (firstHeldMs > dueMs) {
-            return;
+            return false;
         }
         List<byte[]> released = new ArrayList<>();
         try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), time(dueMs + 1))) {
@@ -190,14 +134,25 @@ public final class GraceBuffer implements Operator {
         released.forEach(store::delete);
         // More records with exactly this timestamp may arrive.
         firstHeldMs = dueMs;
+        return !released.isEmpty();
     }
 
+    /** If the joiner throws an exception, this record is skipped, not the one whose arrival has ended the delay. */
     private void release(byte[] held, byte[] content) {
         BufferedChange record = BufferedChange.read(content, store.name());
-        out.keys().addBytes(held, KEY_AT, held.length - KEY_AT - NUMBER_BYTES);
-        out.values().addBytesOrNull(record.value());
-        out.endRow(record.timestampMs(), OperatorFailure.NO_ORIGIN);
-        out.setLastHeaders(record.headers());
+        Row row = new Row(
+                Field.of(held, KEY_AT, held.length - KEY_AT - NUMBER_BYTES, keySerde),
+                Field.of(record.value(), valueSerde),
+                record.timestampMs(),
+                record.headers(),
+                record.source().origin());
+        try {
+            join.process(row);
+        } catch (OperatorFailure e) {
+            throw e;
+        } catch (RuntimeException e) {
+            OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
+        }
     }
 
     private static byte[] time(long timeMs) {

@@ -1,12 +1,12 @@
 package io.splashdam.engine.operator.join;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -66,51 +66,36 @@ public final class JoinBuffer implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
+    public void process(Row in) {
         output.forward(in);
-        for (int row = 0; row < in.count(); row++) {
-            if (in.keys().isNull(row)) {
-                continue;
-            }
-            if (in.values().isNull(row) && taskProgress.usesWatermarks()) {
-                continue;
-            }
-            if (in.values().isNull(row)) {
-                store.advance(in.timestampMs(row));
-            } else {
-                in.currentRow(row);
-                put(in, row);
-            }
+        if (in.key().isNull()) {
+            return;
+        }
+        if (!in.value().isNull()) {
+            put(in);
+        } else if (!taskProgress.usesWatermarks()) {
+            store.advance(in.timestampMs());
         }
     }
 
-    private void put(RecordBatch in, int row) {
-        Column keys = in.keys();
-        Column values = in.values();
-        boolean isKeyReady = keys.hasBytes(row, keySerde);
-        boolean isValueReady = values.hasBytes(row, valueSerde);
-        if (!isKeyReady) {
-            key.clear();
-            keys.serialize(row, keySerde, key);
-        }
-        if (!isValueReady) {
-            value.clear();
-            values.serialize(row, valueSerde, value);
-        }
+    private void put(Row in) {
+        Field keyBytes = in.key().serialized(keySerde, key);
+        Field bytes = in.value().serialized(valueSerde, value);
+        long timestampMs = in.timestampMs();
         store.put(
-                isKeyReady ? keys.bytes() : key.array(),
-                isKeyReady ? keys.at(row) : 0,
-                isKeyReady ? keys.length(row) : key.size(),
-                in.timestampMs(row),
-                isValueReady ? values.bytes() : value.array(),
-                isValueReady ? values.at(row) : 0,
-                isValueReady ? values.length(row) : value.size());
+                keyBytes.bytes(),
+                keyBytes.at(),
+                keyBytes.length(),
+                timestampMs,
+                bytes.bytes(),
+                bytes.at(),
+                bytes.length());
         long closedUpToMs = store.streamTimeMs() - retentionMs;
-        if (in.timestampMs(row) <= closedUpToMs) {
+        if (timestampMs <= closedUpToMs) {
             // The record was joined with the stored records of the other side, but later records of that side will not
             // find it.
-            late.addMissedWindow(in.timestampMs(row), in.timestampMs(row));
+            late.addMissedWindow(timestampMs, timestampMs);
         }
-        late.finishRecord(in, row, false, closedUpToMs);
+        late.finishRecord(in, false, closedUpToMs);
     }
 }

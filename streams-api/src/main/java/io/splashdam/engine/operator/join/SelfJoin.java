@@ -1,10 +1,11 @@
 package io.splashdam.engine.operator.join;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -30,7 +31,6 @@ public final class SelfJoin implements Operator {
     private final Codec<?> valueSerde;
     private final ByteSink key = new ByteSink(64);
     private final SlotList found = new SlotList();
-    private final RecordBatch out = new RecordBatch();
     private long streamTimeMs = TaskProgress.NONE;
 
     private SelfJoin(
@@ -51,31 +51,25 @@ public final class SelfJoin implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        out.clear();
-        out.keys().borrow(in.keys());
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (in.keys().isNull(row) || in.values().isNull(row)) {
-                taskProgress.recordDropped();
-            } else {
-                join(in, row);
-            }
+    public void process(Row in) {
+        if (in.key().isNull() || in.value().isNull()) {
+            taskProgress.recordDropped();
+        } else {
+            join(in);
         }
-        output.forward(out);
     }
 
-    private void join(RecordBatch in, int row) {
-        long timestampMs = in.timestampMs(row);
-        Object value = in.values().get(row);
+    private void join(Row in) {
+        long timestampMs = in.timestampMs();
+        Object value = in.value().get();
         streamTimeMs = Math.max(streamTimeMs, timestampMs);
         key.clear();
-        in.keys().serialize(row, keySerde, key);
+        in.key().serialize(keySerde, key);
         find(timestampMs - windows.beforeMs(), timestampMs + windows.afterMs());
         for (int i = 0; i < found.count(); i++) {
             Object other = value(i);
             if (other != null) {
-                emit(in, row, value, other, found.timeMs(i));
+                emit(in, value, other, found.timeMs(i));
             }
         }
         // A record that is too late for the store does not match itself.
@@ -88,12 +82,12 @@ public final class SelfJoin implements Operator {
             }
             if (isSelfPending && found.timeMs(i) > timestampMs) {
                 isSelfPending = false;
-                emit(in, row, value, value, timestampMs);
+                emit(in, value, value, timestampMs);
             }
-            emit(in, row, other, value, found.timeMs(i));
+            emit(in, other, value, found.timeMs(i));
         }
         if (isSelfPending) {
-            emit(in, row, value, value, timestampMs);
+            emit(in, value, value, timestampMs);
         }
     }
 
@@ -111,18 +105,9 @@ public final class SelfJoin implements Operator {
                 : null;
     }
 
-    private void emit(RecordBatch in, int row, @Nullable Object left, @Nullable Object right, long otherMs) {
-        Object joined = joiner.apply(in.keys().get(row), left, right);
-        out.keys().addRow(in.keys(), row);
-        out.values().addObject(joined);
-        out.endRow(Math.max(in.timestampMs(row), otherMs), in.origin(row));
-        out.setLastHeaders(in.headers(row));
-    }
-
-    @Override
-    public void afterFailure() {
-        output.forward(out);
-        out.clear();
+    private void emit(Row in, @Nullable Object left, @Nullable Object right, long otherMs) {
+        Field joined = Field.of(joiner.apply(in.key().get(), left, right));
+        output.forward(new Row(in.key(), joined, Math.max(in.timestampMs(), otherMs), in.headers(), in.origin()));
     }
 
     @Override

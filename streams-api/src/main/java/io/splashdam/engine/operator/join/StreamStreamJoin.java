@@ -1,13 +1,12 @@
 package io.splashdam.engine.operator.join;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -16,7 +15,6 @@ import io.splashdam.state.SlotList;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,6 @@ public final class StreamStreamJoin implements Operator {
     private final TaskProgress taskProgress;
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
-    private final RecordBatch alone = new RecordBatch();
     private final SideConfig plan;
     private final WindowStore others;
     private final @Nullable WaitingRecords waiting;
@@ -47,14 +44,7 @@ public final class StreamStreamJoin implements Operator {
     private final long afterMs;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
     private final SlotList found = new SlotList();
-    /** For each row, the index after its last match in {@link #found}. */
-    private int[] ends = new int[RecordBatch.FULL_RECORDS];
-
-    private byte[] keyBytes = {};
-    private int keyAt;
-    private int keyLength;
 
     /**
      * Represents the user's function. Returns the joined value of a left and a right value, one of which may be null.
@@ -116,26 +106,17 @@ public final class StreamStreamJoin implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        find(in);
-        out.clear();
-        out.keys().borrow(in.keys());
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            if (!taskProgress.usesWatermarks()) {
-                time.advance(in.timestampMs(row));
-            }
-            if (in.values().isNull(row)) {
-                taskProgress.recordDropped();
-            } else if (!in.keys().isNull(row)) {
-                join(in, row);
-            } else if (plan.isOuter()) {
-                emit(in, row, null, in.values().get(row), null, in.timestampMs(row));
-            } else {
-                taskProgress.recordDropped();
-            }
+    public void process(Row in) {
+        if (!taskProgress.usesWatermarks()) {
+            time.advance(in.timestampMs());
         }
-        output.forward(out);
+        if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
+            taskProgress.recordDropped();
+        } else if (in.key().isNull()) {
+            emit(in, null, in.timestampMs());
+        } else {
+            join(in);
+        }
     }
 
     @Override
@@ -144,14 +125,7 @@ public final class StreamStreamJoin implements Operator {
         // no longer needed.
         others.advance(watermarkMs);
         boolean isFurther = time.onWatermark(plan.isLeft(), watermarkMs);
-        if (waiting == null || !isFurther) {
-            return false;
-        }
-        out.clear();
-        boolean hasForwarded = releaseWaiting(waiting, null, 0);
-        output.forward(out);
-        out.clear();
-        return hasForwarded;
+        return waiting != null && isFurther && releaseWaiting(waiting, null);
     }
 
     /**
@@ -167,11 +141,8 @@ public final class StreamStreamJoin implements Operator {
         if (latestMs >= 0) {
             others.advance(latestMs + others.entries().spec().shape().retentionMs() + 1);
         }
-        out.clear();
         time.endInput();
-        boolean hasForwarded = releaseWaiting(waiting, null, 0);
-        output.forward(out);
-        out.clear();
+        boolean hasForwarded = releaseWaiting(waiting, null);
         return others.storeStreamTime() | hasForwarded;
     }
 
@@ -182,140 +153,70 @@ public final class StreamStreamJoin implements Operator {
         }
     }
 
-    @Override
-    public void afterFailure() {
-        output.forward(out);
-        out.clear();
-    }
-
-    /**
-     * Finds the matches of all rows with one lookup in the backend. The result stays valid, because this operator does
-     * not change the other side's store.
-     */
-    private void find(RecordBatch in) {
-        found.clear();
-        if (ends.length < in.count()) {
-            ends = new int[Math.max(in.count(), 2 * ends.length)];
-        }
-        for (int row = 0; row < in.count(); row++) {
-            if (!in.values().isNull(row) && !in.keys().isNull(row)) {
-                readKey(in, row, otherKeySerde);
-                long timestampMs = in.timestampMs(row);
-                others.find(
-                        keyBytes,
-                        keyAt,
-                        keyLength,
-                        Math.max(0L, timestampMs - beforeMs),
-                        Math.max(0L, timestampMs + afterMs),
-                        found);
-            }
-            ends[row] = found.count();
-        }
-        others.entries().load();
-    }
-
-    private void readKey(RecordBatch in, int row, Codec<?> serde) {
-        Column keys = in.keys();
-        if (keys.hasBytes(row, serde)) {
-            keyBytes = keys.bytes();
-            keyAt = keys.at(row);
-            keyLength = keys.length(row);
-            return;
-        }
-        in.currentRow(row);
-        key.clear();
-        keys.serialize(row, serde, key);
-        keyBytes = key.array();
-        keyAt = 0;
-        keyLength = key.size();
-    }
-
-    private void join(RecordBatch in, int row) {
-        long timestampMs = in.timestampMs(row);
+    private void join(Row in) {
+        long timestampMs = in.timestampMs();
         if (waiting != null && !taskProgress.usesWatermarks() && timestampMs == time.streamTimeMs()) {
-            releaseWaiting(waiting, in, row);
+            releaseWaiting(waiting, in);
         }
-        boolean hasMatched = false;
+        Field otherKey = in.key().serialized(otherKeySerde, key);
+        found.clear();
+        others.find(
+                otherKey.bytes(),
+                otherKey.at(),
+                otherKey.length(),
+                Math.max(0L, timestampMs - beforeMs),
+                Math.max(0L, timestampMs + afterMs),
+                found);
         KeyValueStore entries = others.entries();
-        for (int i = row == 0 ? 0 : ends[row - 1]; i < ends[row]; i++) {
+        entries.load();
+        boolean hasMatched = false;
+        for (int i = 0; i < found.count(); i++) {
             int slot = found.slot(i);
             if (entries.isPresent(slot)) {
-                if (waiting != null && !hasMatched) {
-                    readKey(in, row, otherKeySerde);
-                }
                 hasMatched = true;
                 if (waiting != null) {
-                    waiting.removeMatched(
-                            found.timeMs(i), !plan.isLeft(), Arrays.copyOfRange(keyBytes, keyAt, keyAt + keyLength));
+                    waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
                 }
                 Object other =
                         otherSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot));
-                emit(in, row, in.keys().get(row), in.values().get(row), other, Math.max(timestampMs, found.timeMs(i)));
+                emit(in, other, Math.max(timestampMs, found.timeMs(i)));
             }
         }
         if (!hasMatched && plan.isOuter()) {
-            await(in, row);
+            await(in);
         }
     }
 
-    private void await(RecordBatch in, int row) {
-        long timestampMs = in.timestampMs(row);
+    private void await(Row in) {
+        long timestampMs = in.timestampMs();
         if (waiting == null || Math.max(0L, timestampMs + afterMs) < time.streamTimeMs()) {
-            emit(in, row, in.keys().get(row), in.values().get(row), null, timestampMs);
+            emit(in, null, timestampMs);
         } else {
             time.addWaiting(timestampMs);
-            readKey(in, row, keySerde);
+            byte[] keyBytes = in.key().toArray(keySerde, key);
             value.clear();
-            in.values().serialize(row, valueSerde, value);
-            waiting.add(
-                    timestampMs,
-                    plan.isLeft(),
-                    Arrays.copyOfRange(keyBytes, keyAt, keyAt + keyLength),
-                    value.array(),
-                    value.size());
+            in.value().serialize(valueSerde, value);
+            waiting.add(timestampMs, plan.isLeft(), keyBytes, value.array(), value.size());
         }
     }
 
-    private void emit(
-            RecordBatch in,
-            int row,
-            @Nullable Object keyObject,
-            @Nullable Object mine,
-            @Nullable Object other,
-            long timestampMs) {
-        Object joined = plan.isLeft()
-                ? plan.joiner().apply(keyObject, mine, other)
-                : plan.joiner().apply(keyObject, other, mine);
-        out.keys().addRow(in.keys(), row);
-        endRow(joined, timestampMs, in, row);
+    private void emit(Row in, @Nullable Object other, long timestampMs) {
+        Field joined = Field.of(joined(in, plan.isLeft(), other));
+        output.forward(new Row(in.key(), joined, timestampMs, in.headers(), in.origin()));
     }
 
-    private void emitReleased(
-            @Nullable Object keyObject, @Nullable Object joined, long timestampMs, @Nullable RecordBatch in, int row) {
-        out.keys().addObject(keyObject);
-        endRow(joined, timestampMs, in, row);
-    }
-
-    private void endRow(@Nullable Object joined, long timestampMs, @Nullable RecordBatch in, int row) {
-        out.values().addObject(joined);
-        out.endRow(timestampMs, in == null ? OperatorFailure.NO_ORIGIN : in.origin(row));
-        out.setLastHeaders(in == null ? List.of() : in.headers(row));
-        if (out.isFull()) {
-            output.forward(out);
-            out.clear();
-            if (in != null) {
-                out.keys().borrow(in.keys());
-            }
-        }
+    private @Nullable Object joined(Row row, boolean isLeft, @Nullable Object other) {
+        Object mine = row.value().get();
+        return plan.joiner().apply(row.key().get(), isLeft ? mine : other, isLeft ? other : mine);
     }
 
     /**
      * Forwards the waiting records that cannot get a match any more, in the order of their timestamps. Stops when both
      * sides have a record that can still get one.
      *
-     * @param in the batch whose record has advanced stream time; null if a watermark has advanced it
+     * @param in the record that has advanced stream time; null if a watermark has advanced it
      */
-    private boolean releaseWaiting(WaitingRecords records, @Nullable RecordBatch in, int row) {
+    private boolean releaseWaiting(WaitingRecords records, @Nullable Row in) {
         if (time.isFirstCheck()) {
             resume(records);
         }
@@ -341,7 +242,7 @@ public final class StreamStreamJoin implements Operator {
                     isLeftOpen |= next.isLeft();
                     isRightOpen |= !next.isLeft();
                 } else {
-                    release(next, in, row);
+                    release(next, in);
                     released.add(next);
                 }
             }
@@ -358,43 +259,24 @@ public final class StreamStreamJoin implements Operator {
         }
     }
 
-    private void release(WaitingRecords.Waiting waited, @Nullable RecordBatch in, int row) {
-        byte[] keyBytes = waited.key();
-        Object keyObject = keySerdeOf(waited).deserialize(keyBytes, 0, keyBytes.length);
+    /** If the joiner throws an exception, the waiting record is skipped, not the one whose arrival has ended the wait. */
+    private void release(WaitingRecords.Waiting waited, @Nullable Row in) {
+        Field waitedKey = Field.of(waited.key(), keySerdeOf(waited));
         Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;
         for (byte[] bytes : waited.values()) {
-            Object value = serde.deserialize(bytes, 0, bytes.length);
-            Object joined;
+            Row row = new Row(waitedKey, Field.of(bytes, serde), waited.timestampMs(), List.of(), null);
+            Field joined;
             try {
-                joined = waited.isLeft()
-                        ? plan.joiner().apply(keyObject, value, null)
-                        : plan.joiner().apply(keyObject, null, value);
+                joined = Field.of(joined(row, waited.isLeft(), null));
             } catch (RuntimeException e) {
-                skip(waited, bytes, serde, e);
+                OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
                 continue;
             }
-            emitReleased(keyObject, joined, waited.timestampMs(), in, row);
+            output.forward((in == null ? row : in.withTimestamp(waited.timestampMs())).with(waitedKey, joined));
         }
     }
 
     private Codec<?> keySerdeOf(WaitingRecords.Waiting waited) {
         return waited.isLeft() == plan.isLeft() ? keySerde : otherKeySerde;
-    }
-
-    /**
-     * Reports a waiting record for which the joiner threw an exception. That record is skipped, not the one whose
-     * arrival ended the wait.
-     */
-    private void skip(WaitingRecords.Waiting waited, byte[] valueBytes, Codec<?> serde, RuntimeException cause) {
-        if (operatorFailureHandler == null) {
-            throw cause;
-        }
-        alone.clear();
-        alone.keys().serde(keySerdeOf(waited));
-        alone.values().serde(serde);
-        alone.keys().addBytes(waited.key(), 0, waited.key().length);
-        alone.values().addBytes(valueBytes, 0, valueBytes.length);
-        alone.endRow(waited.timestampMs(), OperatorFailure.NO_ORIGIN);
-        operatorFailureHandler.handleFailure(name, alone, 0, cause);
     }
 }

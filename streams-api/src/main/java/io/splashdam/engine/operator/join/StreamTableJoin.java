@@ -1,18 +1,20 @@
 package io.splashdam.engine.operator.join;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableView;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins each record with the table's value for its key at its timestamp. Each batch requires one lookup. Records
+ * Joins each record with the table's value for its key at its timestamp.  Records
  * without a value are dropped. Records without a key are dropped as well, except in a left join.
  *
  * <p>Owned by the task's thread.
@@ -24,8 +26,6 @@ public final class StreamTableJoin implements Operator {
     private final @Nullable BiFunction<@Nullable Object, Object, @Nullable Object> keyOf;
     private final boolean isLeft;
     private final StreamStreamJoin.Joiner joiner;
-    private final Column mapped = new Column(64);
-    private final RecordBatch out = new RecordBatch();
 
     private StreamTableJoin(
             OperatorContext context,
@@ -59,64 +59,35 @@ public final class StreamTableJoin implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        Column keys = keyOf == null ? lookupKeys(in) : map(keyOf, in);
-        table.findAsOf(keys, in);
-        Column found = table.values();
-        out.clear();
-        out.keys().borrow(in.keys());
-        for (int row = 0; row < in.count(); row++) {
-            if (in.values().isNull(row) || (keys.isNull(row) && !isLeft)) {
-                taskProgress.recordDropped();
-                continue;
-            }
-            if (!isLeft && found.isNull(row)) {
-                continue;
-            }
-            in.currentRow(row);
-            Object other = found.get(row);
-            if (other == null && !isLeft) {
-                // The table's view may map a value to null.
-                continue;
-            }
-            out.keys().addRow(in.keys(), row);
-            out.values().addObject(joiner.apply(in.keys().get(row), in.values().get(row), other));
-            out.endRowLike(in, row);
+    public void process(Row in) {
+        table.advance(in.timestampMs());
+        Field key = in.value().isNull() ? Field.NULL : lookupKey(in);
+        if (in.value().isNull() || (key.isNull() && !isLeft)) {
+            taskProgress.recordDropped();
+            return;
         }
-        output.forward(out);
+        Object other = key.isNull()
+                ? null
+                : table.find(key, TableView.Version.AS_OF, in.timestampMs())
+                        .value()
+                        .get();
+        if (other != null || isLeft) {
+            output.forward(in.withValue(joiner.apply(in.key().get(), in.value().get(), other)));
+        }
     }
 
-    /**
-     * Returns the keys to look up. The key of a record without a value is replaced by null, so that the functions of
-     * the table's view are not called for it.
-     */
-    private Column lookupKeys(RecordBatch in) {
-        boolean hasAllValues = true;
-        for (int row = 0; row < in.count() && hasAllValues; row++) {
-            hasAllValues = !in.values().isNull(row);
-        }
-        if (hasAllValues) {
-            return in.keys();
-        }
-        mapped.clear();
-        mapped.borrow(in.keys());
-        for (int row = 0; row < in.count(); row++) {
-            if (in.values().isNull(row)) {
-                mapped.addNull();
-            } else {
-                mapped.addRow(in.keys(), row);
-            }
-        }
-        return mapped;
+    private Field lookupKey(Row in) {
+        return keyOf == null
+                ? in.key()
+                : Field.of(keyOf.apply(
+                        in.key().get(), Objects.requireNonNull(in.value().get())));
     }
 
-    private Column map(BiFunction<@Nullable Object, Object, @Nullable Object> by, RecordBatch in) {
-        mapped.clear();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            Object value = in.values().get(row);
-            mapped.addObject(value == null ? null : by.apply(in.keys().get(row), value));
+    @Override
+    public void readAhead(NextKeys keys) {
+        if (keyOf == null) {
+            table.readAhead(keys);
         }
-        return mapped;
+        output.readAhead(keys);
     }
 }

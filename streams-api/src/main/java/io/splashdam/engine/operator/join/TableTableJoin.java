@@ -1,18 +1,18 @@
 package io.splashdam.engine.operator.join;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableView;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,6 @@ public final class TableTableJoin implements Operator {
     private final Join join;
     private final boolean isLeft;
     private final boolean isOldValueSent;
-    private final RecordBatch out = new RecordBatch();
 
     /**
      * Specifies the keys of the joined table: those that exist in both tables, in the left table, or in either table.
@@ -72,40 +71,29 @@ public final class TableTableJoin implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        other.advance(in);
-        other.find(in.keys(), in.count());
-        out.clear();
-        out.keys().borrow(in.keys());
-        Column outOld = isOldValueSent ? out.beginOldValues() : null;
-        for (int row = 0; row < in.count(); row++) {
-            if (in.keys().isNull(row) || in.isSuperseded(row)) {
-                taskProgress.recordDropped();
-            } else {
-                in.currentRow(row);
-                join(in, row, outOld);
-            }
+    public void process(Row in) {
+        other.advance(in.timestampMs());
+        if (in.key().isNull() || in.isSuperseded()) {
+            taskProgress.recordDropped();
+            return;
         }
-        output.forward(out);
-    }
-
-    private void join(RecordBatch in, int row, @Nullable Column outOld) {
-        Object key = in.keys().get(row);
-        Object otherValue = other.values().get(row);
-        Object value = in.values().get(row);
-        Column old = in.oldValues();
-        Object oldValue = old == null ? null : old.get(row);
+        TableView.Found found = other.findLatest(in.key());
+        Object key = in.key().get();
+        Object otherValue = found.value().get();
+        Object value = in.value().get();
+        Object oldValue = in.oldObject();
         if (otherValue == null && (!isKept() || (value == null && oldValue == null))) {
             return;
         }
-        out.keys().addRow(in.keys(), row);
-        out.values().addObject(joined(key, value, otherValue));
-        if (outOld != null) {
-            outOld.addObject(joined(key, oldValue, otherValue));
-        }
-        long timestampMs = in.timestampMs(row);
-        out.endRow(otherValue == null ? timestampMs : Math.max(timestampMs, other.timestampMs(row)), in.origin(row));
-        out.setLastHeaders(in.headers(row));
+        Field joined = Field.of(joined(key, value, otherValue));
+        Field old = isOldValueSent ? Field.of(joined(key, oldValue, otherValue)) : null;
+        long timestampMs = otherValue == null ? in.timestampMs() : Math.max(in.timestampMs(), found.timestampMs());
+        output.forward(in.withChange(joined, old).withTimestamp(timestampMs));
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        other.readAhead(keys);
     }
 
     /** Returns true if keys of this side are in the joined table even if the other side does not have them. */
@@ -134,65 +122,33 @@ public final class TableTableJoin implements Operator {
         };
     }
 
-    private static final class JoinedLookup implements TableView.Lookup {
-        private final TableView.Lookup left;
-        private final TableView.Lookup right;
-        private final Join join;
-        private final Column values = new Column(64);
-        private long[] timestampsMs = new long[64];
-
-        JoinedLookup(TableView.Lookup left, TableView.Lookup right, Join join) {
-            this.left = left;
-            this.right = right;
-            this.join = join;
-        }
-
+    private record JoinedLookup(TableView.Lookup left, TableView.Lookup right, Join join) implements TableView.Lookup {
         @Override
-        public void find(Column keys, int count) {
-            find(keys, count, lookup -> lookup.find(keys, count));
-        }
-
-        @Override
-        public void findUnexpired(Column keys, RecordBatch times) {
-            find(keys, times.count(), lookup -> lookup.findUnexpired(keys, times));
-        }
-
-        @Override
-        public void advance(RecordBatch times) {
-            left.advance(times);
-            right.advance(times);
-        }
-
-        /** Copies the values of the left side before it queries the right side, because both may use the same store. */
-        private void find(Column keys, int count, Consumer<TableView.Lookup> how) {
-            values.clear();
-            if (timestampsMs.length < count) {
-                timestampsMs = new long[count];
+        public TableView.Found find(Field key, TableView.Version version, long timestampMs) {
+            TableView.Found one = left.find(key, version.withoutHistory(), timestampMs);
+            Object leftValue = one.value().get();
+            if (leftValue == null && join.kind() != Kind.OUTER) {
+                return TableView.Found.NOTHING;
             }
-            Object[] lefts = new Object[count];
-            how.accept(left);
-            for (int row = 0; row < count; row++) {
-                lefts[row] = left.values().get(row);
-                timestampsMs[row] = lefts[row] == null ? Long.MIN_VALUE : left.timestampMs(row);
-            }
-            how.accept(right);
-            for (int row = 0; row < count; row++) {
-                Object other = right.values().get(row);
-                if (other != null) {
-                    timestampsMs[row] = Math.max(timestampsMs[row], right.timestampMs(row));
-                }
-                values.addObject(join.of(keys.get(row), lefts[row], other));
-            }
+            TableView.Found other = right.find(key, version.withoutHistory(), timestampMs);
+            Object rightValue = other.value().get();
+            return new TableView.Found(
+                    Field.of(join.of(key.get(), leftValue, rightValue)),
+                    Math.max(
+                            leftValue == null ? Long.MIN_VALUE : one.timestampMs(),
+                            rightValue == null ? Long.MIN_VALUE : other.timestampMs()));
         }
 
         @Override
-        public Column values() {
-            return values;
+        public void advance(long timestampMs) {
+            left.advance(timestampMs);
+            right.advance(timestampMs);
         }
 
         @Override
-        public long timestampMs(int row) {
-            return timestampsMs[row];
+        public void readAhead(NextKeys keys) {
+            left.readAhead(keys);
+            right.readAhead(keys);
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.splashdam.engine.operator.table;
 
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,22 +58,14 @@ public final class Aggregate implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        int[] slots = state.slots(in);
-        for (int row = 0; row < in.count(); row++) {
-            if (slots[row] >= 0) {
-                in.currentRow(row);
-                state.expireIfDue(slots[row], in, row);
-                update(in, row, slots[row]);
-            }
+    public void process(Row in) {
+        int slot = state.slot(in, true);
+        if (slot == TableState.DROPPED) {
+            return;
         }
-        state.forward();
-    }
-
-    private void update(RecordBatch in, int row, int slot) {
-        long timestampMs = Math.max(in.timestampMs(row), state.timestampMs(slot, Long.MIN_VALUE));
-        Object key = in.keys().get(row);
-        Object added = in.values().get(row);
+        long timestampMs = Math.max(in.timestampMs(), state.timestampMs(slot, Long.MIN_VALUE));
+        Object key = in.key().get();
+        Object added = in.value().get();
         if (key == null || added == null) {
             throw new IllegalStateException("Expected key and value, but one of them is null");
         }
@@ -79,9 +73,13 @@ public final class Aggregate implements Operator {
         if (aggregate == null && initializer != null) {
             aggregate = initializer.get();
         }
-        state.copyOldValue(slot, aggregate);
-        state.put(slot, fold.apply(key, added, aggregate), timestampMs);
-        state.changed(slot, in, row, timestampMs);
+        Field old = state.oldValue(slot, aggregate);
+        state.update(slot, in, Field.of(fold.apply(key, added, aggregate)), old, timestampMs);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        state.readAhead(keys);
     }
 
     @Override

@@ -1,7 +1,8 @@
 package io.splashdam.engine.operator.table;
 
+import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.StoredRow;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateException;
 import java.nio.BufferUnderflowException;
@@ -47,9 +48,16 @@ public record BufferedChange(
 
     /** The position of the record that has caused a change. */
     public record Source(String topic, int partition, long offset) {
-        /** Returns the position of a row that is being processed. */
-        public static Source of(TaskProgress progress, int origin) {
-            return new Source(progress.topic(), progress.partition(), progress.offset(origin));
+        /** Returns the position of a row. Its topic is empty if no input record has caused it. */
+        public static Source of(@Nullable Origin origin) {
+            return origin == null
+                    ? new Source("", -1, Origin.NO_OFFSET)
+                    : new Source(origin.topic(), origin.partition().partition(), origin.offset());
+        }
+
+        /** Returns the origin of the row when it is released. */
+        public @Nullable Origin origin() {
+            return topic.isEmpty() ? null : Origin.at(new TopicPartition(topic, partition), offset);
         }
     }
 

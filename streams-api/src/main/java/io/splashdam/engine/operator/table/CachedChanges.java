@@ -1,57 +1,108 @@
 package io.splashdam.engine.operator.table;
 
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
+import io.splashdam.engine.operator.TaskThread;
 import io.splashdam.state.KeyValueStore;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what a store does not know about its changes until the commit forwards them: the headers of each slot's last
- * record, the timestamps of deletions, and the order of the last writes.
+ * Keeps what a store does not know about its changes until the commit forwards them: the order of the last writes, the
+ * position and headers of each slot's last record, and the timestamps of deletions.
  *
- * <p>Kafka Streams forwards cached changes in the order of their last writes. That order is kept for small commits,
- * such as those of the test driver. Larger commits use the order of the first writes, which costs nothing. Which
- * records such a commit contains depends on timing anyway.
+ * <p>As in Kafka Streams, changes are forwarded in the order of their last writes. The last change that a downstream
+ * operator receives is therefore the same whenever commits happen.
  *
  * <p>Owned by the task's thread.
  */
 public final class CachedChanges {
-    private static final int MAX_ORDERED_WRITES = 256;
+    private static final int FIRST_WRITES = 64;
 
     private final KeyValueStore store;
+    private final TaskThread thread;
     private final Map<Integer, List<Header>> headers = new HashMap<>();
     private final Map<Integer, Long> deletedAtMs = new HashMap<>();
-    private final int[] writes = new int[MAX_ORDERED_WRITES];
-    private int writeCount;
+    private final BitSet written = new BitSet();
 
-    /** The changed slots in the order of their last writes. Used only if {@link #isOrdered} is true. */
-    private final int[] ordered = new int[MAX_ORDERED_WRITES];
+    // A log of the writes since the last commit, which is compacted when it is full.
+    private int[] slots = new int[FIRST_WRITES];
+    private @Nullable TopicPartition[] partitions = new TopicPartition[FIRST_WRITES];
+    private long[] offsets = new long[FIRST_WRITES];
+    private int count;
 
-    private boolean isOrdered;
+    private int reportedCount;
 
-    private CachedChanges(KeyValueStore store) {
+    /** Receives the changes of a commit. */
+    @FunctionalInterface
+    public interface Receiver {
+        /** Receives a changed slot with the position and headers of the record that has written it last. */
+        void accept(int slot, @Nullable Origin origin, List<Header> headers);
+    }
+
+    private CachedChanges(KeyValueStore store, TaskThread thread) {
         this.store = store;
+        this.thread = thread;
     }
 
     /** Returns the instance that all operators share that write a store. */
     public static CachedChanges of(OperatorContext context, KeyValueStore store) {
-        return context.shared("changes of " + store.name(), () -> new CachedChanges(store));
+        return context.shared("changes of " + store.name(), () -> new CachedChanges(store, context.thread()));
     }
 
     /** Notes that a record has written a slot. */
-    public void onWrite(int slot, RecordBatch in, int row) {
-        if (writeCount < MAX_ORDERED_WRITES) {
-            writes[writeCount++] = slot;
+    public void onWrite(int slot, Row in) {
+        if (count == slots.length) {
+            makeRoom();
         }
-        List<Header> last = in.headers(row);
-        if (!last.isEmpty()) {
-            headers.put(slot, last);
+        Origin origin = in.origin();
+        slots[count] = slot;
+        partitions[count] = origin == null ? null : origin.partition();
+        offsets[count++] = origin == null ? Origin.NO_OFFSET : origin.offset();
+        if (!in.headers().isEmpty()) {
+            headers.put(slot, in.headers());
         } else if (!headers.isEmpty()) {
             headers.remove(slot);
         }
+        if (store.dirtyCount() > reportedCount) {
+            thread.onChangesCached(store.dirtyCount() - reportedCount);
+            reportedCount = store.dirtyCount();
+        }
+    }
+
+    private void makeRoom() {
+        compact();
+        if (count > slots.length / 4) {
+            slots = Arrays.copyOf(slots, 2 * slots.length);
+            partitions = Arrays.copyOf(partitions, slots.length);
+            offsets = Arrays.copyOf(offsets, slots.length);
+        }
+    }
+
+    /** Removes all but the last write of each slot. */
+    private void compact() {
+        written.clear();
+        int first = count;
+        for (int i = count - 1; i >= 0; i--) {
+            if (!written.get(slots[i])) {
+                written.set(slots[i]);
+                first--;
+                slots[first] = slots[i];
+                partitions[first] = partitions[i];
+                offsets[first] = offsets[i];
+            }
+        }
+        count -= first;
+        System.arraycopy(slots, first, slots, 0, count);
+        System.arraycopy(partitions, first, partitions, 0, count);
+        System.arraycopy(offsets, first, offsets, 0, count);
     }
 
     /** Notes the timestamp of a record that has deleted a slot. */
@@ -65,50 +116,31 @@ public final class CachedChanges {
         deletedAtMs.remove(slot);
     }
 
-    /** Prepares {@link #slot}, and returns the number of changed slots. */
-    public int beginFlush() {
-        int count = store.dirtyCount();
-        isOrdered = writeCount < MAX_ORDERED_WRITES && count < MAX_ORDERED_WRITES;
-        if (isOrdered) {
-            for (int i = 0; i < count; i++) {
-                ordered[i] = store.dirtySlot(i);
-            }
-            for (int i = 0; i < writeCount; i++) {
-                moveToEnd(writes[i], count);
-            }
-        }
-        return count;
-    }
-
-    private void moveToEnd(int slot, int count) {
-        for (int i = 0; i < count; i++) {
-            if (ordered[i] == slot) {
-                System.arraycopy(ordered, i + 1, ordered, i, count - i - 1);
-                ordered[count - 1] = slot;
-                return;
-            }
-        }
-    }
-
-    /** Returns a changed slot by its position in the order in which the changes are forwarded. */
-    public int slot(int index) {
-        return isOrdered ? ordered[index] : store.dirtySlot(index);
-    }
-
-    /** Returns the headers of a slot's last record. */
-    public List<Header> headers(int slot) {
-        return headers.isEmpty() ? List.of() : headers.getOrDefault(slot, List.of());
-    }
-
     /** Returns the timestamp of the record that has deleted a slot, or {@code otherwiseMs} if no record has. */
     public long deletedAtMs(int slot, long otherwiseMs) {
         return deletedAtMs.getOrDefault(slot, otherwiseMs);
     }
 
-    /** Called when all changes have been forwarded. */
-    public void endFlush() {
+    /** Passes on all changed slots. Those that the table's operators have not written come first. */
+    public void flush(Receiver receiver) {
+        compact();
+        for (int i = 0, others = store.dirtyCount() - count; others > 0; i++) {
+            if (!written.get(store.dirtySlot(i))) {
+                receiver.accept(store.dirtySlot(i), null, List.of());
+                others--;
+            }
+        }
+        for (int i = 0; i < count; i++) {
+            store.prefetch(slots, i, count);
+            TopicPartition partition = partitions[i];
+            receiver.accept(
+                    slots[i],
+                    partition == null ? null : Origin.at(partition, offsets[i]),
+                    headers.isEmpty() ? List.of() : headers.getOrDefault(slots[i], List.of()));
+        }
         headers.clear();
         deletedAtMs.clear();
-        writeCount = 0;
+        count = 0;
+        reportedCount = 0;
     }
 }

@@ -1,17 +1,17 @@
 package io.splashdam.engine.operator.table;
 
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.state.KeyValueStore;
 
 /**
- * Counts the records of each key. The counters are incremented in the store's bytes, without creating an object for
- * each record (StoreCountBenchmark).
+ * Counts the records of each key. Neither keys nor values are deserialized.
  */
 public final class Count implements Operator {
-    private static final int VALUE_BYTES = TableState.TIMESTAMP_BYTES + Long.BYTES;
 
     private final TableState state;
 
@@ -40,44 +40,24 @@ public final class Count implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        int[] slots = state.slots(in);
-        KeyValueStore store = state.store();
-        boolean hasHeaders = store.spec().layout().hasHeaders();
-        for (int row = 0; row < in.count(); row++) {
-            int slot = slots[row];
-            if (slot >= 0) {
-                state.expireIfDue(slot, in, row);
-                state.copyOldValue(slot, 0L);
-                if (hasHeaders) {
-                    incrementWithHeaders(slot, in, row);
-                    continue;
-                }
-                boolean isPresent = store.isPresent(slot);
-                if (!isPresent) {
-                    store.prepareUpdate(slot, in.timestampMs(row));
-                }
-                int at = store.reserve(slot, VALUE_BYTES);
-                byte[] arena = store.arena();
-                long timestampMs = in.timestampMs(row);
-                long count = 1;
-                if (isPresent) {
-                    timestampMs = Math.max(timestampMs, TableState.readLong(arena, at));
-                    count += TableState.readLong(arena, at + TableState.TIMESTAMP_BYTES);
-                }
-                TableState.writeLong(arena, at, timestampMs);
-                TableState.writeLong(arena, at + TableState.TIMESTAMP_BYTES, count);
-                state.changed(slot, in, row, timestampMs);
-            }
+    public void process(Row in) {
+        int slot = state.slot(in, true);
+        if (slot != TableState.DROPPED) {
+            long timestampMs = Math.max(in.timestampMs(), state.timestampMs(slot, Long.MIN_VALUE));
+            Field next = Field.of(count(state.store(), slot) + 1);
+            state.update(slot, in, next, state.oldValue(slot, 0L), timestampMs);
         }
-        state.forward();
     }
 
-    /** The counter cannot be changed in place, because headers of any length precede it. */
-    private void incrementWithHeaders(int slot, RecordBatch in, int row) {
-        long timestampMs = Math.max(in.timestampMs(row), state.timestampMs(slot, Long.MIN_VALUE));
-        state.put(slot, state.value(slot) instanceof Long count ? count + 1 : 1L, timestampMs);
-        state.changed(slot, in, row, timestampMs);
+    /** Returns the counter of a loaded slot, or 0 if it has none. It follows the timestamp and any headers. */
+    public static long count(KeyValueStore store, int slot) {
+        int length = store.valueLength(slot);
+        return length < 0 ? 0 : TableState.readLong(store.arena(), store.valueAt(slot) + length - Long.BYTES);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        state.readAhead(keys);
     }
 
     @Override

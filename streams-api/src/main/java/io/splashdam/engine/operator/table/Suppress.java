@@ -1,17 +1,16 @@
 package io.splashdam.engine.operator.table;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +25,6 @@ public final class Suppress implements Operator {
     private final SuppressConfig plan;
     private final TaskProgress taskProgress;
     private final SuppressionBuffer buffer;
-    private final boolean isLookedUp;
-    private final RecordBatch out = new RecordBatch();
     private long streamTimeMs = TaskProgress.NONE;
 
     /**
@@ -49,23 +46,17 @@ public final class Suppress implements Operator {
             boolean isShutDownWhenFull,
             boolean isDeletionDropped) {}
 
-    private Suppress(OperatorContext context, AggregateStore store, SuppressConfig plan, boolean isLookedUp) {
+    private Suppress(OperatorContext context, AggregateStore store, SuppressConfig plan) {
         this.output = context.output();
         this.name = context.name();
         this.plan = plan;
         this.taskProgress = context.progress();
         this.buffer = SuppressionBuffer.of(context, store);
-        this.isLookedUp = isLookedUp;
-        clear();
     }
 
-    /**
-     * Returns a factory for an operator that keeps the held changes in {@code store}.
-     *
-     * @param requirements require a store if another operator reads the table
-     */
-    public static OperatorFactory of(AggregateStore store, SuppressConfig plan, TableRequirements requirements) {
-        return context -> new Suppress(context, store, plan, requirements.isStoreRequired());
+    /** Returns a factory for an operator that keeps the held changes in {@code store}. */
+    public static OperatorFactory of(AggregateStore store, SuppressConfig plan) {
+        return context -> new Suppress(context, store, plan);
     }
 
     /** Returns a view of the table whose held changes are in {@code store}. */
@@ -85,15 +76,11 @@ public final class Suppress implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
+    public void process(Row in) {
         buffer.restore();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs(row));
-            hold(in, row);
-            release();
-        }
-        forward();
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
+        hold(in);
+        release();
     }
 
     @Override
@@ -102,7 +89,6 @@ public final class Suppress implements Operator {
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
         int held = buffer.count();
         release();
-        forward();
         return buffer.count() < held;
     }
 
@@ -112,31 +98,31 @@ public final class Suppress implements Operator {
         return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + plan.waitMs());
     }
 
-    private void hold(RecordBatch in, int row) {
-        byte[] key = buffer.keyBytes(in.keys(), row);
-        byte[] old = buffer.valueBytes(in.oldValues(), row);
+    private void hold(Row in) {
+        byte[] key = buffer.keyBytes(in.key());
+        byte[] old = buffer.valueBytes(in.oldValue());
         BufferedChange held = buffer.get(key);
         buffer.put(
                 key,
                 new BufferedChange(
-                        held == null ? timeMs(in, row) : held.bufferTimeMs(),
-                        in.timestampMs(row),
-                        BufferedChange.Source.of(taskProgress, in.origin(row)),
-                        in.headers(row),
+                        held == null ? timeMs(in) : held.bufferTimeMs(),
+                        in.timestampMs(),
+                        BufferedChange.Source.of(in.origin()),
+                        in.headers(),
                         held == null ? old : held.prior(),
                         old,
-                        buffer.valueBytes(in.values(), row)));
+                        buffer.valueBytes(in.value())));
     }
 
-    private long timeMs(RecordBatch in, int row) {
+    private long timeMs(Row in) {
         if (!plan.isByWindow()) {
-            return in.timestampMs(row);
+            return in.timestampMs();
         }
-        if (in.keys().get(row) instanceof Windowed<?> windowed) {
+        if (in.key().get() instanceof Windowed<?> windowed) {
             return windowed.window().end();
         }
         throw new IllegalStateException(
-                "Expected a windowed key, but found " + in.keys().get(row));
+                "Expected a windowed key, but found " + in.key().get());
     }
 
     private void release() {
@@ -162,28 +148,16 @@ public final class Suppress implements Operator {
         Map.Entry<SuppressionBuffer.BufferKey, BufferedChange> first = buffer.first();
         BufferedChange change = first.getValue();
         if (change.value() != null || !plan.isDeletionDropped()) {
-            out.keys().addBytesOrNull(first.getKey().key());
-            out.values().addBytesOrNull(change.value());
-            Objects.requireNonNull(out.oldValues()).addBytesOrNull(change.old());
-            out.endRow(change.timestampMs(), OperatorFailure.NO_ORIGIN);
-            out.setLastHeaders(change.headers());
             // As in Kafka Streams, a downstream lookup finds this change and all later ones still in the buffer.
-            if (isLookedUp || out.isFull()) {
-                forward();
-            }
+            output.forward(new Row(
+                    Field.of(first.getKey().key(), buffer.keySerde()),
+                    Field.of(change.value(), buffer.valueSerde()),
+                    Field.of(change.old(), buffer.valueSerde()),
+                    change.timestampMs(),
+                    change.headers(),
+                    change.source().origin(),
+                    false));
         }
         buffer.removeFirst();
-    }
-
-    private void forward() {
-        output.forward(out);
-        clear();
-    }
-
-    private void clear() {
-        out.clear();
-        out.keys().serde(buffer.keySerde());
-        out.values().serde(buffer.valueSerde());
-        out.beginOldValues().serde(buffer.valueSerde());
     }
 }

@@ -1,6 +1,6 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -74,18 +74,12 @@ final class SuppressionBuffer {
     }
 
     /** Returns the bytes of a key, which must not be null. */
-    byte[] keyBytes(Column keys, int row) {
-        return serialize(keys, row, keySerde);
+    byte[] keyBytes(Field key) {
+        return key.toArray(keySerde, sink);
     }
 
-    byte @Nullable [] valueBytes(@Nullable Column values, int row) {
-        return values == null || values.isNull(row) ? null : serialize(values, row, valueSerde);
-    }
-
-    private byte[] serialize(Column column, int row, Codec<?> serde) {
-        sink.clear();
-        column.serialize(row, serde, sink);
-        return Arrays.copyOf(sink.array(), sink.size());
+    byte @Nullable [] valueBytes(@Nullable Field value) {
+        return value == null || value.isNull() ? null : value.toArray(valueSerde, sink);
     }
 
     @Nullable

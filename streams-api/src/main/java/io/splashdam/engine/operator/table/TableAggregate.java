@@ -1,9 +1,11 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,27 +42,16 @@ public final class TableAggregate implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        int[] slots = state.slots(in, false);
-        for (int row = 0; row < in.count(); row++) {
-            if (slots[row] >= 0) {
-                in.currentRow(row);
-                update(in, row, slots[row]);
-            }
+    public void process(Row in) {
+        int slot = state.slot(in, false);
+        if (slot == TableState.DROPPED) {
+            return;
         }
-        state.forward();
-    }
-
-    private void update(RecordBatch in, int row, int slot) {
-        Object key = in.keys().get(row);
-        Column oldValues = in.oldValues();
-        Object old = oldValues == null ? null : oldValues.get(row);
-        Object now = in.values().get(row);
-        if (key == null) {
-            throw new IllegalStateException("Expected a key, but found none");
-        }
+        Object key = Objects.requireNonNull(in.key().get());
+        Object old = in.oldObject();
+        Object now = in.value().get();
         Object aggregate = state.value(slot);
-        long timestampMs = in.timestampMs(row);
+        long timestampMs = in.timestampMs();
         if ((old != null || now != null) && aggregate != null) {
             timestampMs = Math.max(timestampMs, state.timestampMs(slot, timestampMs));
         }
@@ -70,9 +61,12 @@ public final class TableAggregate implements Operator {
         if (now != null) {
             aggregate = steps.add(key, now, aggregate);
         }
-        state.copyOldValue(slot);
-        state.put(slot, aggregate, timestampMs);
-        state.changed(slot, in, row, timestampMs);
+        state.update(slot, in, Field.of(aggregate), state.oldValue(slot, null), timestampMs);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        state.readAhead(keys);
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,6 @@ public final class TableMap implements Operator {
     private final BiFunction<@Nullable Object, Object, @Nullable Object> mapper;
     private final boolean isFilter;
     private final boolean isOldValueSent;
-    private final RecordBatch out = new RecordBatch();
 
     private TableMap(
             Output output,
@@ -55,27 +55,18 @@ public final class TableMap implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        Column old = in.oldValues();
-        out.clear();
-        out.keys().borrow(in.keys());
-        Column outOld = isOldValueSent ? out.beginOldValues() : null;
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            Object key = in.keys().get(row);
-            Object value = map(mapper, key, in.values().get(row));
-            Object replaced = outOld == null || old == null ? null : map(mapper, key, old.get(row));
-            if (isFilter && isOldValueSent && value == null && replaced == null) {
-                continue;
-            }
-            out.keys().addRow(in.keys(), row);
-            out.values().addObject(value);
-            if (outOld != null) {
-                outOld.addObject(replaced);
-            }
-            out.endRowLike(in, row);
+    public void process(Row in) {
+        Object key = in.key().get();
+        Object value = map(mapper, key, in.value().get());
+        Object replaced = isOldValueSent ? map(mapper, key, in.oldObject()) : null;
+        if (!isFilter || !isOldValueSent || value != null || replaced != null) {
+            output.forward(in.withChange(Field.of(value), isOldValueSent ? Field.of(replaced) : null));
         }
-        output.forward(out);
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        output.readAhead(keys);
     }
 
     private static @Nullable Object map(
@@ -101,26 +92,20 @@ public final class TableMap implements Operator {
         }
 
         @Override
-        public void process(RecordBatch in) {
-            int[] slots = state.slots(in, false);
-            for (int row = 0; row < in.count(); row++) {
-                if (slots[row] >= 0) {
-                    in.currentRow(row);
-                    state.expireIfDue(slots[row], in, row);
-                    update(in, row, slots[row]);
-                }
-            }
-            state.forward();
-        }
-
-        private void update(RecordBatch in, int row, int slot) {
-            Object value = map(mapper, in.keys().get(row), in.values().get(row));
-            if (isNothingDropped && value == null && !state.store().isPresent(slot)) {
+        public void process(Row in) {
+            int slot = state.slot(in, false);
+            if (slot == TableState.DROPPED) {
                 return;
             }
-            state.copyOldValue(slot);
-            state.put(slot, value, in.timestampMs(row));
-            state.changed(slot, in, row, in.timestampMs(row));
+            Object value = map(mapper, in.key().get(), in.value().get());
+            if (!isNothingDropped || value != null || state.store().isPresent(slot)) {
+                state.update(slot, in, Field.of(value), state.oldValue(slot, null), in.timestampMs());
+            }
+        }
+
+        @Override
+        public void readAhead(NextKeys keys) {
+            state.readAhead(keys);
         }
 
         @Override

@@ -1,10 +1,10 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class TableRegroup implements Operator {
     private final Output output;
     private final BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector;
-    private final RecordBatch out = new RecordBatch();
 
     private TableRegroup(Output output, BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector) {
         this.output = output;
@@ -38,34 +37,16 @@ public final class TableRegroup implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        Column old = in.oldValues();
-        if (old == null) {
+    public void process(Row in) {
+        if (in.oldValue() == null) {
             throw new IllegalStateException(
                     "Expected the replaced value of each change, but the upstream table does not provide it");
         }
-        clear();
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            Object key = in.keys().get(row);
-            if (key != null && !in.isSuperseded(row)) {
-                regroup(
-                        in,
-                        row,
-                        select(key, old.get(row)),
-                        select(key, in.values().get(row)));
-            }
-            if (out.isFull()) {
-                output.forward(out);
-                clear();
-            }
+        Object key = in.key().get();
+        if (key != null && !in.isSuperseded()) {
+            Map.Entry<?, ?> now = select(key, in.value().get());
+            regroup(in, select(key, in.oldObject()), now);
         }
-        output.forward(out);
-    }
-
-    private void clear() {
-        out.clear();
-        out.beginOldValues();
     }
 
     private Map.@Nullable Entry<?, ?> select(Object key, @Nullable Object value) {
@@ -76,26 +57,21 @@ public final class TableRegroup implements Operator {
         return selected == null || selected.getKey() == null || selected.getValue() == null ? null : selected;
     }
 
-    private void regroup(RecordBatch in, int row, Map.@Nullable Entry<?, ?> old, Map.@Nullable Entry<?, ?> now) {
+    private void regroup(Row in, Map.@Nullable Entry<?, ?> old, Map.@Nullable Entry<?, ?> now) {
         if (old != null && now != null && old.getKey().equals(now.getKey())) {
-            add(in, row, now.getKey(), old.getValue(), now.getValue());
+            forward(in, now.getKey(), old.getValue(), now.getValue());
             return;
         }
         if (old != null) {
-            add(in, row, old.getKey(), old.getValue(), null);
+            forward(in, old.getKey(), old.getValue(), null);
         }
         if (now != null) {
-            add(in, row, now.getKey(), null, now.getValue());
+            forward(in, now.getKey(), null, now.getValue());
         }
     }
 
-    private void add(RecordBatch in, int row, Object group, @Nullable Object old, @Nullable Object now) {
-        Column oldValues = out.oldValues();
-        if (oldValues != null) {
-            oldValues.addObject(old);
-        }
-        out.keys().addObject(group);
-        out.values().addObject(now);
-        out.endRowLike(in, row);
+    private void forward(Row in, Object group, @Nullable Object old, @Nullable Object now) {
+        output.forward(new Row(
+                Field.of(group), Field.of(now), Field.of(old), in.timestampMs(), in.headers(), in.origin(), false));
     }
 }

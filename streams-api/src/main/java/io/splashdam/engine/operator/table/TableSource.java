@@ -1,9 +1,11 @@
 package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.DropNullKeys;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 
 /**
  * Reads a stream as a table that has the last value of each key. The table is kept in a store only if a downstream
@@ -35,22 +37,17 @@ public final class TableSource implements Operator {
     }
 
     @Override
-    public void process(RecordBatch in) {
-        int[] slots = state.slots(in, false);
-        for (int row = 0; row < in.count(); row++) {
-            if (slots[row] >= 0) {
-                in.currentRow(row);
-                state.expireIfDue(slots[row], in, row);
-                if (isOfChanges) {
-                    state.copyIncomingOldValue(in, row);
-                } else {
-                    state.copyOldValue(slots[row]);
-                }
-                state.put(slots[row], in.values(), row, in.timestampMs(row));
-                state.changed(slots[row], in, row, in.timestampMs(row));
-            }
+    public void process(Row in) {
+        int slot = state.slot(in, false);
+        if (slot != TableState.DROPPED) {
+            Field old = isOfChanges ? state.oldValue(in) : state.oldValue(slot, null);
+            state.update(slot, in, in.value(), old, in.timestampMs());
         }
-        state.forward();
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        state.readAhead(keys);
     }
 
     @Override

@@ -1,15 +1,15 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.StoreExpiry;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
-import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
 import io.splashdam.state.KeyValueStore;
@@ -18,30 +18,37 @@ import io.splashdam.state.VersionedStore;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an operator that keeps a table. It finds the slots for the keys of a batch and forwards changes, either
- * each one at once or the last one of each key at the commit. Changes carry the replaced value if a downstream operator
- * needs it.
+ * The state of an operator that keeps a table. It stores changes and forwards them, either each one at once or the last
+ * one of each key at the commit. Changes carry the replaced value if a downstream operator needs it.
  *
  * <pre>
  *   value in the store   [ timestamp:8 | value ]
  * </pre>
  *
  * <p>In a versioned store, a slot holds the latest version of its key. A late change is stored as an older version and
- * forwarded as {@linkplain RecordBatch#isSuperseded superseded}.
+ * forwarded as {@linkplain Row#isSuperseded superseded}.
  *
  * <p>Owned by the task's thread.
  */
 public final class TableState {
     public static final int TIMESTAMP_BYTES = Long.BYTES;
 
+    /** The slot of a record that has been dropped. */
+    static final int DROPPED = -1;
+
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final KeyValueStore store;
+
     /** Null if rows are kept until they are deleted. */
     private final @Nullable StoreExpiry expiry;
+
     /** The versions of the store's entries. Null if the store has only the last value of each key. */
     private final @Nullable VersionedStore versions;
 
@@ -51,19 +58,10 @@ public final class TableState {
     private final TaskProgress taskProgress;
     private final boolean isCaching;
     private final boolean isOldValueSent;
+    private final CachedChanges cached;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
-    private final RecordBatch out = new RecordBatch();
-    private final ByteSink oldValue = new ByteSink(256);
-    private boolean hasOldValue;
-    /** The end of the validity of the version that was stored last, as returned by {@link VersionedStore#put}. */
-    private long validToMs = VersionedStore.VALID_TO_UNDEFINED;
-
-    private boolean isDeletion;
-    private int[] slots = new int[RecordBatch.FULL_RECORDS];
     private long streamTimeMs = Long.MIN_VALUE;
-
-    private final CachedChanges cached;
 
     TableState(OperatorContext context, AggregateStore store, TableRequirements requirements) {
         this.store = context.store(store.name());
@@ -81,7 +79,6 @@ public final class TableState {
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
         }
-        clear();
     }
 
     private static @Nullable StoreExpiry expiry(OperatorContext context, KeyValueStore store) {
@@ -93,115 +90,46 @@ public final class TableState {
         return new StoreExpiry(context, store, expiry);
     }
 
-    Codec<?> valueSerde() {
-        return valueSerde;
-    }
-
-    /**
-     * Finds the slots of all rows that have a key and a value, and loads them with one lookup. Rows without a key or a
-     * value are dropped and get -1.
-     */
-    int[] slots(RecordBatch in) {
-        return slots(in, true);
-    }
-
-    /**
-     * Finds and loads the slots of all rows that have a key.
-     *
-     * @param isValueNeeded false if rows without a value get a slot as well
-     */
-    int[] slots(RecordBatch in, boolean isValueNeeded) {
-        int count = in.count();
-        if (slots.length < count) {
-            slots = new int[count];
-        }
-        Column keys = in.keys();
-        Column values = in.values();
-        boolean areFound = versions == null
-                && !(isValueNeeded && values.hasNull())
-                && keys.findSlots(store, keySerde, count, slots);
-        for (int row = 0; row < count; row++) {
-            streamTimeMs = Math.max(streamTimeMs, in.timestampMs(row));
-            if (keys.isNull(row) || (isValueNeeded && values.isNull(row))) {
-                slots[row] = -1;
-                taskProgress.recordDropped();
-            } else if (!areFound) {
-                slots[row] = slot(in, keys, row);
-            }
-        }
-        store.load();
-        return slots;
-    }
-
-    private int slot(RecordBatch in, Column keys, int row) {
-        if (keys.hasBytes(row, keySerde)) {
-            return slot(keys.bytes(), keys.at(row), keys.length(row));
-        }
-        in.currentRow(row);
-        key.clear();
-        keys.serialize(row, keySerde, key);
-        return slot(key.array(), 0, key.size());
-    }
-
-    private int slot(byte[] bytes, int at, int length) {
-        return versions == null ? store.slot(bytes, at, length) : versions.latestSlot(bytes, at, length);
-    }
-
-    /**
-     * Called before a row is read or updated. Deletes the current value first if it has expired at the timestamp of the
-     * record, and forwards the deletion.
-     */
-    void expireIfDue(int slot, RecordBatch in, int row) {
-        if (expiry != null) {
-            expiry.advanceTo(in.timestampMs(row));
-            if (expiry.isExpired(slot)) {
-                deleteExpired(expiry, slot);
-            }
-        }
-    }
-
-    private void deleteExpired(StoreExpiry rows, int slot) {
-        long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
-        copyOldValue(slot);
-        store.delete(slot);
-        cached.onExpiry(slot);
-        if (!isCaching) {
-            add(slot, true);
-            addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
-            out.endRow(expiryMs, OperatorFailure.NO_ORIGIN);
-            if (out.isFull()) {
-                forward();
-            }
-        }
-    }
-
-    private void deleteAllExpired(StoreExpiry rows) {
-        int count = rows.findExpired();
-        for (int i = 0; i < count; i++) {
-            // A slot may be returned twice.
-            if (store.isPresent(rows.slot(i))) {
-                deleteExpired(rows, rows.slot(i));
-            }
-        }
-        streamTimeMs = Math.max(streamTimeMs, rows.timeMs());
-        forward();
-    }
-
-    /** Returns true if the next commit has expired rows to delete; see {@link Operator#onWatermark}. */
-    boolean onWatermark(long watermarkMs) {
-        return expiry != null && expiry.onWatermark(watermarkMs);
+    public static long readLong(byte[] bytes, int at) {
+        return (long) LONG.get(bytes, at);
     }
 
     KeyValueStore store() {
         return store;
     }
 
-    public static long readLong(byte[] bytes, int at) {
-        return (long) LONG.get(bytes, at);
+    /** Implements {@link Operator#readAhead}. */
+    void readAhead(NextKeys keys) {
+        keys.load(store, keySerde);
+        if (!isCaching) {
+            output.readAhead(keys);
+        }
     }
 
-    public static void writeLong(byte[] bytes, int at, long value) {
-        LONG.set(bytes, at, value);
+    /**
+     * Returns the loaded slot of a record's key, or {@link #DROPPED} if it has no key. A value that has expired at the
+     * timestamp of the record is deleted first, and the deletion is forwarded.
+     *
+     * @param isValueNeeded true if a record without a value is dropped too
+     */
+    int slot(Row in, boolean isValueNeeded) {
+        streamTimeMs = Math.max(streamTimeMs, in.timestampMs());
+        if (in.key().isNull() || (isValueNeeded && in.value().isNull())) {
+            taskProgress.recordDropped();
+            return DROPPED;
+        }
+        Field bytes = in.key().serialized(keySerde, key);
+        int slot = versions == null
+                ? store.slot(bytes.bytes(), bytes.at(), bytes.length())
+                : versions.latestSlot(bytes.bytes(), bytes.at(), bytes.length());
+        store.load();
+        if (expiry != null) {
+            expiry.advanceTo(in.timestampMs());
+            if (expiry.isExpired(slot)) {
+                deleteExpired(expiry, slot);
+            }
+        }
+        return slot;
     }
 
     /** Returns the timestamp of a slot's value, or {@code otherwise} if it has no value. */
@@ -218,230 +146,124 @@ public final class TableState {
                 : null;
     }
 
-    /**
-     * Sets the value of a slot, or deletes it if {@code next} is null. Call {@link #copyOldValue} before this method,
-     * and {@link #changed} after it.
-     */
-    void put(int slot, @Nullable Object next, long timestampMs) {
-        if (versions != null) {
-            value.clear();
-            if (next != null) {
-                SerdeMismatch.write(valueSerde, next, value);
-            }
-            putVersion(versions, slot, next == null, timestampMs);
-            return;
-        }
-        if (next == null) {
-            store.delete(slot);
-            return;
-        }
-        value.clear();
-        value.writeLong(timestampMs);
-        SerdeMismatch.write(valueSerde, next, value);
-        store.put(slot, value.array(), 0, value.size());
+    private Field copyOfValue(int slot) {
+        return Field.copyOf(
+                store.arena(),
+                store.valueAt(slot) + TIMESTAMP_BYTES,
+                store.valueLength(slot) - TIMESTAMP_BYTES,
+                valueSerde);
+    }
+
+    private Field copyOfKey(int slot) {
+        return Field.copyOf(store.arena(), store.keyAt(slot), store.keyLength(slot), keySerde);
     }
 
     /**
-     * Sets the value of a slot to that of a row. The value is copied without deserializing it if the serdes are equal.
+     * Returns the {@linkplain Row#oldValue old value} for the next change of a slot. It is a copy, because an aggregator
+     * may modify its aggregate.
+     *
+     * @param initial the old value if the slot has none, as in the aggregations of streams in Kafka Streams
      */
-    void put(int slot, Column from, int row, long timestampMs) {
+    @Nullable
+    Field oldValue(int slot, @Nullable Object initial) {
+        if (!isOldValueSent || isCaching) {
+            return null;
+        }
+        return store.isPresent(slot) || initial == null
+                ? copyOfValue(slot)
+                : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
+    }
+
+    /** Returns the old value of an incoming change as that of the next change. It may differ from the slot's value. */
+    @Nullable
+    Field oldValue(Row in) {
+        return isOldValueSent ? Objects.requireNonNullElse(in.oldValue(), Field.NULL) : null;
+    }
+
+    /**
+     * Sets the value of a slot, or deletes it if {@code next} is null. Forwards the change, unless only the last value of
+     * each commit is forwarded.
+     */
+    void update(int slot, Row in, Field next, @Nullable Field old, long timestampMs) {
+        long validToMs = VersionedStore.VALID_TO_UNDEFINED;
         if (versions != null) {
-            value.clear();
-            if (!from.isNull(row)) {
-                from.serialize(row, valueSerde, value);
-            }
-            putVersion(versions, slot, from.isNull(row), timestampMs);
-            return;
-        }
-        if (from.isNull(row)) {
+            validToMs = putVersion(versions, slot, next, timestampMs);
+        } else if (next.isNull()) {
             store.delete(slot);
-            return;
+        } else {
+            value.clear();
+            value.writeLong(timestampMs);
+            next.serialize(valueSerde, value);
+            store.put(slot, value.array(), 0, value.size());
         }
-        value.clear();
-        value.writeLong(timestampMs);
-        from.serialize(row, valueSerde, value);
-        store.put(slot, value.array(), 0, value.size());
+        if (isCaching) {
+            cached.onWrite(slot, in);
+            if (next.isNull()) {
+                cached.onDeletion(slot, in.timestampMs());
+            }
+        } else if (validToMs == VersionedStore.NOT_PUT) {
+            taskProgress.recordDropped();
+        } else {
+            boolean isSuperseded = validToMs != VersionedStore.VALID_TO_UNDEFINED;
+            output.forward(new Row(in.key(), next, old, timestampMs, in.headers(), in.origin(), isSuperseded));
+        }
     }
 
     /** Stores a version for the key of a slot. The slot itself does not change if the key has a later version. */
-    private void putVersion(VersionedStore into, int slot, boolean deletes, long timestampMs) {
+    private long putVersion(VersionedStore into, int slot, Field next, long timestampMs) {
         int prefixBytes = VersionedStore.prefixBytes();
-        isDeletion = deletes;
-        validToMs = into.put(
+        Field bytes = next.isNull() ? next : next.serialized(valueSerde, value);
+        return into.put(
                 store.arena(),
                 store.keyAt(slot) + prefixBytes,
                 store.keyLength(slot) - prefixBytes,
                 timestampMs,
-                value.array(),
-                0,
-                deletes ? -1 : value.size());
-        if (validToMs == VersionedStore.NOT_PUT) {
-            taskProgress.recordDropped();
+                bytes.bytes(),
+                bytes.at(),
+                next.isNull() ? -1 : bytes.length());
+    }
+
+    private void deleteExpired(StoreExpiry rows, int slot) {
+        long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
+        Field old = oldValue(slot, null);
+        store.delete(slot);
+        cached.onExpiry(slot);
+        if (!isCaching) {
+            output.forward(new Row(copyOfKey(slot), Field.NULL, old, expiryMs, List.of(), null, false));
         }
     }
 
-    /**
-     * Like {@link #copyOldValue(int)}, but a slot without a value counts as one with the value {@code initial}. This is
-     * how aggregations of streams work in Kafka Streams.
-     */
-    void copyOldValue(int slot, @Nullable Object initial) {
-        copyOldValue(slot);
-        if (isOldValueSent && !isCaching && !hasOldValue && initial != null) {
-            SerdeMismatch.write(valueSerde, initial, oldValue);
-            hasOldValue = true;
-        }
+    /** Returns true if the next commit has expired rows to delete; see {@link Operator#onWatermark}. */
+    boolean onWatermark(long watermarkMs) {
+        return expiry != null && expiry.onWatermark(watermarkMs);
     }
 
-    /**
-     * Copies the current value of a slot, which the next change replaces. Does nothing if no downstream operator needs
-     * replaced values.
-     */
-    void copyOldValue(int slot) {
-        if (!isOldValueSent || isCaching) {
-            return;
-        }
-        oldValue.clear();
-        hasOldValue = store.isPresent(slot);
-        if (hasOldValue) {
-            oldValue.write(
-                    store.arena(), store.valueAt(slot) + TIMESTAMP_BYTES, store.valueLength(slot) - TIMESTAMP_BYTES);
-        }
-    }
-
-    /** Copies the replaced value of an incoming change, which may differ from the value of the slot. */
-    void copyIncomingOldValue(RecordBatch in, int row) {
-        Column old = in.oldValues();
-        oldValue.clear();
-        hasOldValue = isOldValueSent && !isCaching && old != null && !old.isNull(row);
-        if (hasOldValue && old != null) {
-            old.serialize(row, valueSerde, oldValue);
-        }
-    }
-
-    /** Forwards the new value of a slot, unless only the last value of each commit is forwarded. */
-    void changed(int slot, RecordBatch in, int row, long timestampMs) {
-        if (isCaching) {
-            cached.onWrite(slot, in, row);
-            if (!store.isPresent(slot)) {
-                cached.onDeletion(slot, in.timestampMs(row));
-            }
-            return;
-        }
-        if (versions != null) {
-            if (validToMs == VersionedStore.NOT_PUT) {
-                return;
-            }
-            addVersion(slot);
-        } else {
-            add(slot, true);
-        }
-        addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
-        out.endRow(timestampMs, in.origin(row));
-        out.setLastHeaders(in.headers(row));
-        if (versions != null && validToMs != VersionedStore.VALID_TO_UNDEFINED) {
-            out.markLastSuperseded();
-        }
-        if (out.isFull()) {
-            forward();
-        }
-    }
-
-    /** Completes a batch and forwards its changes. */
-    void forward() {
-        if (out.count() > 0) {
-            output.forward(out);
-            clear();
-        }
-    }
-
-    private void clear() {
-        out.clear();
-        out.keys().serde(keySerde);
-        out.values().serde(valueSerde);
-        if (isOldValueSent) {
-            out.beginOldValues().serde(valueSerde);
-        }
-    }
-
-    /** Forwards all changes since the last commit. Keys and values are not copied from the store. */
+    /** Deletes expired rows, and forwards the cached changes. */
     void flush() {
         if (expiry != null) {
-            deleteAllExpired(expiry);
+            expiry.forEachExpired(slot -> deleteExpired(expiry, slot));
+            streamTimeMs = Math.max(streamTimeMs, expiry.timeMs());
         }
-        if (!isCaching) {
-            return;
+        if (isCaching) {
+            cached.flush(this::forwardCached);
         }
-        int count = cached.beginFlush();
-        int next = 0;
-        while (next < count) {
-            clear();
-            out.keys().borrow(store.arena(), keySerde);
-            out.values().borrow(store.arena(), valueSerde);
-            for (; next < count && !out.isFull(); next++) {
-                flush(cached.slot(next));
-            }
-            output.forward(out);
-        }
-        cached.endFlush();
-        clear();
     }
 
-    private void flush(int slot) {
+    private void forwardCached(int slot, @Nullable Origin origin, List<Header> headers) {
         boolean isPresent = store.isPresent(slot);
         if (!isPresent && !store.wasPresent(slot)) {
             // The value was added and deleted since the last commit.
             return;
         }
-        byte[] replaced = isOldValueSent ? store.committedValue(slot) : null;
-        add(slot, false);
-        addOldValue(replaced, TIMESTAMP_BYTES, replaced == null ? 0 : replaced.length - TIMESTAMP_BYTES);
+        Field old = isOldValueSent ? committedValue(store, slot, TIMESTAMP_BYTES, valueSerde) : null;
         // The deletion of an expired row has no record, so stream time is used.
-        out.endRow(
-                isPresent ? timestampMs(slot, 0) : cached.deletedAtMs(slot, streamTimeMs), OperatorFailure.NO_ORIGIN);
-        out.setLastHeaders(cached.headers(slot));
+        long timestampMs = isPresent ? timestampMs(slot, 0) : cached.deletedAtMs(slot, streamTimeMs);
+        output.forward(new Row(copyOfKey(slot), copyOfValue(slot), old, timestampMs, headers, origin, false));
     }
 
-    private void addOldValue(byte @Nullable [] bytes, int at, int length) {
-        Column old = out.oldValues();
-        if (old == null) {
-            return;
-        }
-        if (bytes == null) {
-            old.addNull();
-        } else {
-            old.addBytes(bytes, at, length);
-        }
-    }
-
-    /** Adds the stored version to the output. The slot may hold a later one. */
-    private void addVersion(int slot) {
-        int prefixBytes = VersionedStore.prefixBytes();
-        out.keys().addBytes(store.arena(), store.keyAt(slot) + prefixBytes, store.keyLength(slot) - prefixBytes);
-        if (isDeletion) {
-            out.values().addNull();
-        } else {
-            out.values().addBytes(value.array(), 0, value.size());
-        }
-    }
-
-    private void add(int slot, boolean isCopied) {
-        byte[] arena = store.arena();
-        int keyAt = store.keyAt(slot);
-        if (isCopied) {
-            out.keys().addBytes(arena, keyAt, store.keyLength(slot));
-        } else {
-            out.keys().addSlice(keyAt, store.keyLength(slot));
-        }
-        if (!store.isPresent(slot)) {
-            out.values().addNull();
-            return;
-        }
-        int valueAt = store.valueAt(slot) + TIMESTAMP_BYTES;
-        int valueLength = store.valueLength(slot) - TIMESTAMP_BYTES;
-        if (isCopied) {
-            out.values().addBytes(arena, valueAt, valueLength);
-        } else {
-            out.values().addSlice(valueAt, valueLength);
-        }
+    /** Returns the value that a slot had at the last commit, without the first {@code prefixBytes} of the store. */
+    public static Field committedValue(KeyValueStore store, int slot, int prefixBytes, Codec<?> codec) {
+        byte[] stored = store.committedValue(slot);
+        return stored == null ? Field.NULL : Field.of(stored, prefixBytes, stored.length - prefixBytes, codec);
     }
 }

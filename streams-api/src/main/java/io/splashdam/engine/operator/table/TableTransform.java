@@ -1,12 +1,11 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.operator.TaskProgress;
+import io.splashdam.engine.operator.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -19,7 +18,6 @@ public final class TableTransform implements Operator {
     private final Output output;
     private final ValueTransform transform;
     private final boolean isOldValueSent;
-    private final RecordBatch out = new RecordBatch();
 
     private TableTransform(Output output, ValueTransform transform, boolean isOldValueSent) {
         this.output = output;
@@ -33,8 +31,8 @@ public final class TableTransform implements Operator {
      */
     public static OperatorFactory of(
             Function<OperatorContext, ValueTransform> transformFactory, TableRequirements requirements) {
-        return withProgress(context -> new TableTransform(
-                context.output(), transformFactory.apply(context), requirements.isOldValueRequired()));
+        return context -> new TableTransform(
+                context.output(), transformFactory.apply(context), requirements.isOldValueRequired());
     }
 
     /** Returns a factory like {@link #of}, but keeps the transformed table in a store of its own. */
@@ -42,42 +40,16 @@ public final class TableTransform implements Operator {
             AggregateStore store,
             Function<OperatorContext, ValueTransform> transformFactory,
             TableRequirements requirements) {
-        return withProgress(context -> new MaterializedTransform(
-                new TableState(context, store, requirements), transformFactory.apply(context)));
-    }
-
-    private static OperatorFactory withProgress(OperatorFactory plain) {
-        return new OperatorFactory() {
-            @Override
-            public Operator create(OperatorContext context) {
-                return plain.create(context);
-            }
-
-            @Override
-            public boolean needsExactStreamTime() {
-                return true;
-            }
-        };
+        return context -> new MaterializedTransform(
+                new TableState(context, store, requirements), transformFactory.apply(context));
     }
 
     @Override
-    public void process(RecordBatch in) {
-        Column old = in.oldValues();
-        out.clear();
-        out.keys().borrow(in.keys());
-        Column outOld = isOldValueSent ? out.beginOldValues() : null;
-        for (int row = 0; row < in.count(); row++) {
-            in.currentRow(row);
-            transform.begin(in, row);
-            Object key = in.keys().get(row);
-            out.keys().addRow(in.keys(), row);
-            out.values().addObject(transform.apply(key, in.values().get(row)));
-            if (outOld != null) {
-                outOld.addObject(transform.apply(key, old == null ? null : old.get(row)));
-            }
-            out.endRowLike(in, row);
-        }
-        output.forward(out);
+    public void process(Row in) {
+        transform.begin(in);
+        Object key = in.key().get();
+        Field value = Field.of(transform.apply(key, in.value().get()));
+        output.forward(in.withChange(value, isOldValueSent ? Field.of(transform.apply(key, in.oldObject())) : null));
     }
 
     @Override
@@ -98,21 +70,13 @@ public final class TableTransform implements Operator {
     /** Transforms the values of a table and keeps the result in a store. */
     private record MaterializedTransform(TableState state, ValueTransform transform) implements Operator {
         @Override
-        public void process(RecordBatch in) {
-            int[] slots = state.slots(in, false);
-            for (int row = 0; row < in.count(); row++) {
-                if (slots[row] >= 0) {
-                    in.currentRow(row);
-                    state.expireIfDue(slots[row], in, row);
-                    transform.begin(in, row);
-                    Object value =
-                            transform.apply(in.keys().get(row), in.values().get(row));
-                    state.copyOldValue(slots[row]);
-                    state.put(slots[row], value, in.timestampMs(row));
-                    state.changed(slots[row], in, row, in.timestampMs(row));
-                }
+        public void process(Row in) {
+            int slot = state.slot(in, false);
+            if (slot != TableState.DROPPED) {
+                transform.begin(in);
+                Object value = transform.apply(in.key().get(), in.value().get());
+                state.update(slot, in, Field.of(value), state.oldValue(slot, null), in.timestampMs());
             }
-            state.forward();
         }
 
         @Override
@@ -133,58 +97,16 @@ public final class TableTransform implements Operator {
     }
 
     /** Reads a transformed table that is not kept in a store. Each lookup uses a transform of its own. */
-    static final class Lookup implements TableView.Lookup {
-        private final TableView.Lookup upstream;
-        private final ValueTransform transform;
-        private final Column values = new Column(64);
-
-        Lookup(TableView.Lookup upstream, ValueTransform transform) {
-            this.upstream = upstream;
-            this.transform = transform;
+    private record TransformedLookup(TableView.Lookup upstream, ValueTransform transform) implements TableView.Lookup {
+        @Override
+        public TableView.Found find(Field key, TableView.Version version, long timestampMs) {
+            TableView.Found found = upstream.find(key, version, timestampMs);
+            return found.withValue(transform.apply(key.get(), found.value().get()));
         }
 
         @Override
-        public void find(Column keys, int count) {
-            upstream.find(keys, count);
-            transform(keys, count);
-        }
-
-        @Override
-        public void findUnexpired(Column keys, RecordBatch times) {
-            upstream.findUnexpired(keys, times);
-            transform(keys, times.count());
-        }
-
-        @Override
-        public void findAsOf(Column keys, RecordBatch times) {
-            upstream.findAsOf(keys, times);
-            transform(keys, times.count());
-        }
-
-        @Override
-        public void advance(RecordBatch times) {
-            upstream.advance(times);
-        }
-
-        private void transform(Column keys, int count) {
-            values.clear();
-            for (int row = 0; row < count; row++) {
-                Object key = keys.get(row);
-                values.addObject(
-                        key == null
-                                ? null
-                                : transform.apply(key, upstream.values().get(row)));
-            }
-        }
-
-        @Override
-        public Column values() {
-            return values;
-        }
-
-        @Override
-        public long timestampMs(int row) {
-            return upstream.values().isNull(row) ? TaskProgress.NONE : upstream.timestampMs(row);
+        public void advance(long timestampMs) {
+            upstream.advance(timestampMs);
         }
     }
 
@@ -205,7 +127,7 @@ public final class TableTransform implements Operator {
 
             @Override
             public Lookup open(OperatorContext context) {
-                return new TableTransform.Lookup(above.open(context), transformFactory.apply(context));
+                return new TransformedLookup(above.open(context), transformFactory.apply(context));
             }
         };
     }

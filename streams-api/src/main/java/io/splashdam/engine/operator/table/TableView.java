@@ -1,8 +1,10 @@
 package io.splashdam.engine.operator.table;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
+import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.ByteSink;
@@ -25,38 +27,59 @@ public interface TableView {
     /** Creates a lookup for one task. */
     Lookup open(OperatorContext context);
 
-    /** Looks up whole batches of keys. Owned by the task's thread. */
+    /** Selects the value that a lookup returns for a timestamp. */
+    enum Version {
+        /** The latest value. */
+        LATEST,
+        /** The latest value, unless it has expired at the time to which the lookup has {@linkplain Lookup#advance advanced}. */
+        UNEXPIRED,
+        /** Like {@link #UNEXPIRED}, but the version that was valid at the timestamp if the table is versioned. */
+        AS_OF;
+
+        /** Returns the version that a table without history requests from its upstream tables. */
+        public Version withoutHistory() {
+            return this == AS_OF ? UNEXPIRED : this;
+        }
+    }
+
+    /** The result of a lookup. Its value is valid until the store changes. */
+    record Found(Field value, long timestampMs) {
+        /** The result for a key without a value. */
+        public static final Found NOTHING = new Found(Field.NULL, TaskProgress.NONE);
+
+        /** Returns the value of a loaded slot, which begins with its timestamp. */
+        static Found in(KeyValueStore store, int slot, Codec<?> codec) {
+            return store.isPresent(slot)
+                    ? in(store.arena(), store.valueAt(slot), store.valueLength(slot), codec)
+                    : NOTHING;
+        }
+
+        static Found in(byte[] bytes, int at, int length, Codec<?> codec) {
+            int prefixBytes = TableState.TIMESTAMP_BYTES;
+            return new Found(
+                    Field.of(bytes, at + prefixBytes, length - prefixBytes, codec), TableState.readLong(bytes, at));
+        }
+
+        Found withValue(@Nullable Object mapped) {
+            return new Found(Field.of(mapped), timestampMs);
+        }
+    }
+
+    /** Looks up keys. Owned by the task's thread. */
     interface Lookup {
-        /**
-         * Finds the values of {@code count} keys. A null key has no value. The result is valid until the next lookup or
-         * the next change of the store.
-         */
-        void find(Column keys, int count);
+        /** Finds the value of a key, which must not be null. */
+        Found find(Field key, Version version, long timestampMs);
 
-        /**
-         * Looks up keys like {@link #find}, but ignores values that have expired at the timestamps of the records.
-         * {@code times} has one record for each key.
-         */
-        default void findUnexpired(Column keys, RecordBatch times) {
-            find(keys, times.count());
+        /** Finds the latest value of a key, which must not be null. */
+        default Found findLatest(Field key) {
+            return find(key, Version.LATEST, TaskProgress.NONE);
         }
 
-        /**
-         * Looks up keys like {@link #findUnexpired}, but returns the versions that were valid at the timestamps of the
-         * records if the table is versioned.
-         */
-        default void findAsOf(Column keys, RecordBatch times) {
-            findUnexpired(keys, times);
-        }
+        /** Advances the time of the table's store to the timestamp of a record that is about to be joined. */
+        default void advance(long timestampMs) {}
 
-        /** Advances the time of the table's store with the timestamps of records that are about to be joined. */
-        default void advance(RecordBatch times) {}
-
-        /** Returns the found values: one row for each key, and null if the table has no value. */
-        Column values();
-
-        /** Returns the timestamp of a value that is not null. */
-        long timestampMs(int row);
+        /** Implements {@link Operator#readAhead}. */
+        default void readAhead(NextKeys keys) {}
     }
 
     /** Returns a view of a table that is kept in a store. */
@@ -145,9 +168,7 @@ public interface TableView {
         private final KeyValueStore store;
         private final Codec<?> keySerde;
         private final Codec<?> valueSerde;
-        private final ByteSink key = new ByteSink(64);
-        private final Column values = new Column(64);
-        private int[] slots = new int[64];
+        private final ByteSink buffer = new ByteSink(64);
 
         StoreLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde) {
             this.store = store;
@@ -156,124 +177,47 @@ public interface TableView {
         }
 
         @Override
-        public void find(Column keys, int count) {
-            find(keys, count, null);
-        }
-
-        @Override
-        public void findUnexpired(Column keys, RecordBatch times) {
-            find(keys, times.count(), times);
-        }
-
-        @Override
-        public void advance(RecordBatch times) {
-            Expiry expiry = store.expiry();
-            for (int row = 0; expiry != null && row < times.count(); row++) {
-                expiry.advanceToRecord(times.timestampMs(row));
-            }
-        }
-
-        private void find(Column keys, int count, @Nullable RecordBatch times) {
-            if (slots.length < count) {
-                slots = new int[Math.max(count, 2 * slots.length)];
-            }
-            if (!keys.findSlots(store, keySerde, count, slots)) {
-                for (int row = 0; row < count; row++) {
-                    slots[row] = slot(keys, row);
-                }
-            }
+        public Found find(Field key, Version version, long timestampMs) {
+            Field bytes = key.serialized(keySerde, buffer);
+            int slot = store.slot(bytes.bytes(), bytes.at(), bytes.length());
             store.load();
-            values.clear();
-            values.borrow(store.arena(), valueSerde);
-            Expiry expiry = times == null ? null : store.expiry();
-            for (int row = 0; row < count; row++) {
-                int slot = slots[row];
-                if (expiry != null && times != null) {
-                    expiry.advanceToRecord(times.timestampMs(row));
-                }
-                if (slot < 0 || !store.isPresent(slot) || (expiry != null && expiry.isExpired(slot))) {
-                    values.addNull();
-                } else {
-                    values.addSlice(
-                            store.valueAt(slot) + TableState.TIMESTAMP_BYTES,
-                            store.valueLength(slot) - TableState.TIMESTAMP_BYTES);
-                }
-            }
-        }
-
-        private int slot(Column keys, int row) {
-            if (keys.isNull(row)) {
-                return -1;
-            }
-            if (keys.hasBytes(row, keySerde)) {
-                return store.slot(keys.bytes(), keys.at(row), keys.length(row));
-            }
-            key.clear();
-            keys.serialize(row, keySerde, key);
-            return store.slot(key.array(), 0, key.size());
+            return version == Version.LATEST || store.isUnexpired(slot)
+                    ? Found.in(store, slot, valueSerde)
+                    : Found.NOTHING;
         }
 
         @Override
-        public Column values() {
-            return values;
+        public void advance(long timestampMs) {
+            Expiry expiry = store.expiry();
+            if (expiry != null) {
+                expiry.advanceToRecord(timestampMs);
+            }
         }
 
         @Override
-        public long timestampMs(int row) {
-            return TableState.readLong(values.bytes(), values.at(row) - TableState.TIMESTAMP_BYTES);
+        public void readAhead(NextKeys keys) {
+            keys.load(store, keySerde);
         }
     }
 
     /** Maps the values of another lookup. */
-    final class MappedLookup implements Lookup {
-        private final Lookup upstream;
-        private final BiFunction<@Nullable Object, Object, @Nullable Object> mapper;
-        private final Column values = new Column(64);
-
-        MappedLookup(Lookup upstream, BiFunction<@Nullable Object, Object, @Nullable Object> mapper) {
-            this.upstream = upstream;
-            this.mapper = mapper;
+    record MappedLookup(Lookup upstream, BiFunction<@Nullable Object, Object, @Nullable Object> mapper)
+            implements Lookup {
+        @Override
+        public Found find(Field key, Version version, long timestampMs) {
+            Found found = upstream.find(key, version, timestampMs);
+            Object value = found.value().get();
+            return value == null ? Found.NOTHING : found.withValue(mapper.apply(key.get(), value));
         }
 
         @Override
-        public void find(Column keys, int count) {
-            upstream.find(keys, count);
-            map(keys, count);
+        public void advance(long timestampMs) {
+            upstream.advance(timestampMs);
         }
 
         @Override
-        public void findUnexpired(Column keys, RecordBatch times) {
-            upstream.findUnexpired(keys, times);
-            map(keys, times.count());
-        }
-
-        @Override
-        public void findAsOf(Column keys, RecordBatch times) {
-            upstream.findAsOf(keys, times);
-            map(keys, times.count());
-        }
-
-        @Override
-        public void advance(RecordBatch times) {
-            upstream.advance(times);
-        }
-
-        private void map(Column keys, int count) {
-            values.clear();
-            for (int row = 0; row < count; row++) {
-                Object value = upstream.values().get(row);
-                values.addObject(value == null ? null : mapper.apply(keys.get(row), value));
-            }
-        }
-
-        @Override
-        public Column values() {
-            return values;
-        }
-
-        @Override
-        public long timestampMs(int row) {
-            return upstream.timestampMs(row);
+        public void readAhead(NextKeys keys) {
+            upstream.readAhead(keys);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator.table;
 
 import io.splashdam.engine.operator.Operator;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ValueTransform {
     /** Sets the row to which the next values belong. */
-    void begin(RecordBatch in, int row);
+    void begin(Row in);
 
     /**
      * Returns the transformed value, or null if there is none.

@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.OperatorFailure;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.state.SessionCursor;
 import io.splashdam.state.SessionStore;
 import java.util.ArrayList;
@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards the final result of each session that has closed, ordered by end and key.
@@ -36,8 +37,8 @@ final class ClosedSessionEmitter {
      * Forwards the results of all sessions that ended before {@code closedBeforeMs}. Called before a row is processed
      * that has advanced stream time.
      */
-    void emit(long closedBeforeMs, RecordBatch in, int row) {
-        emit(closedBeforeMs, in.origin(row), in.headers(row));
+    void emit(long closedBeforeMs, Row in) {
+        emit(closedBeforeMs, in.origin(), in.headers());
     }
 
     /**
@@ -47,10 +48,10 @@ final class ClosedSessionEmitter {
      * @return true if results were forwarded
      */
     boolean emit(long closedBeforeMs) {
-        return emit(closedBeforeMs, OperatorFailure.NO_ORIGIN, List.of());
+        return emit(closedBeforeMs, null, List.of());
     }
 
-    private boolean emit(long closedBeforeMs, int origin, List<Header> headers) {
+    private boolean emit(long closedBeforeMs, @Nullable Origin origin, List<Header> headers) {
         long emittedUpToMs = emitted.get();
         long fromMs = Math.max(0, emittedUpToMs);
         if (closedBeforeMs <= emittedUpToMs || closedBeforeMs - 1 < fromMs) {

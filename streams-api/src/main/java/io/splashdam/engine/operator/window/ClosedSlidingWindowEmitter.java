@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.OperatorFailure;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.state.WindowCursor;
@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards the final result of each sliding window that has closed, ordered by start and key.
@@ -39,8 +40,8 @@ final class ClosedSlidingWindowEmitter {
      * Forwards the results of all windows that end before {@code closedBeforeMs}. Called before a row is processed that
      * has advanced stream time.
      */
-    void emit(long closedBeforeMs, RecordBatch in, int row) {
-        emit(closedBeforeMs, in.origin(row), in.headers(row));
+    void emit(long closedBeforeMs, Row in) {
+        emit(closedBeforeMs, in.origin(), in.headers());
     }
 
     /**
@@ -50,10 +51,10 @@ final class ClosedSlidingWindowEmitter {
      * @return true if results were forwarded
      */
     boolean emit(long closedBeforeMs) {
-        return emit(closedBeforeMs, OperatorFailure.NO_ORIGIN, List.of());
+        return emit(closedBeforeMs, null, List.of());
     }
 
-    private boolean emit(long closedBeforeMs, int origin, List<Header> headers) {
+    private boolean emit(long closedBeforeMs, @Nullable Origin origin, List<Header> headers) {
         long emittedUpToMs = emitted.get();
         long lastMs = closedBeforeMs - differenceMs - 1;
         if (closedBeforeMs <= emittedUpToMs || lastMs < 0) {

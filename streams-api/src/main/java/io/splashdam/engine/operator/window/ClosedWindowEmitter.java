@@ -1,7 +1,7 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.OperatorFailure;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Origin;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.state.WindowCursor;
@@ -9,6 +9,7 @@ import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards the final result of each time window that has closed, ordered by start and key.
@@ -32,8 +33,8 @@ final class ClosedWindowEmitter {
      * Forwards the results of all windows that end at {@code closedUpToMs} or earlier. Called before a row is processed
      * that has advanced stream time.
      */
-    void emit(long closedUpToMs, RecordBatch in, int row) {
-        emit(closedUpToMs, in.origin(row), in.headers(row));
+    void emit(long closedUpToMs, Row in) {
+        emit(closedUpToMs, in.origin(), in.headers());
     }
 
     /**
@@ -43,10 +44,10 @@ final class ClosedWindowEmitter {
      * @return true if results were forwarded
      */
     boolean emit(long closedUpToMs) {
-        return emit(closedUpToMs, OperatorFailure.NO_ORIGIN, List.of());
+        return emit(closedUpToMs, null, List.of());
     }
 
-    private boolean emit(long closedUpToMs, int origin, List<Header> headers) {
+    private boolean emit(long closedUpToMs, @Nullable Origin origin, List<Header> headers) {
         long emittedUpToMs = emitted.get();
         long lastMs = closedUpToMs - windows.size();
         if (closedUpToMs <= emittedUpToMs || lastMs < 0) {

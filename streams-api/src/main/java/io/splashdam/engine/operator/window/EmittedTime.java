@@ -1,9 +1,10 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.TaskProgress;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the time up to which an aggregation has forwarded final results, so that none is forwarded again after a
@@ -36,11 +37,14 @@ final class EmittedTime {
         return timeMs;
     }
 
-    /** @param origin the origin of the row that has advanced the time */
-    void set(long emittedMs, int origin) {
+    /** @param origin the origin of the row that has advanced the time; null if there is none */
+    void set(long emittedMs, @Nullable Origin origin) {
         timeMs = emittedMs;
         progress.emittedMs().put(store, emittedMs);
-        if (origin == OperatorFailure.NO_ORIGIN || !progress.hasCommitMetadata()) {
+        if (origin == null
+                || !origin.hasRecord()
+                || origin.offset() == Origin.NO_OFFSET
+                || !progress.hasCommitMetadata()) {
             writeStored.accept(emittedMs);
         }
     }

@@ -1,22 +1,21 @@
 package io.splashdam.engine.operator.window;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
-import io.splashdam.engine.serde.SerdeMismatch;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.SessionStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.streams.kstream.SessionWindows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class SessionAggregate implements Operator {
     private final WindowedTable table;
     private final SessionStore store;
-    private final Codec<Object> valueSerde;
     private final long gapMs;
     private final long graceMs;
     private final Folds folds;
     private final LateRecords late;
     private final TaskProgress taskProgress;
     private final @Nullable ClosedSessionEmitter closed;
-    private final ByteSink value = new ByteSink(256);
     private final SlotList slots = new SlotList();
     private final List<ExistingSession> found = new ArrayList<>();
     private long streamTimeMs = TaskProgress.NONE;
@@ -61,8 +58,6 @@ public final class SessionAggregate implements Operator {
 
     private record ExistingSession(int slot, long startMs, long endMs, Object value) {}
 
-    // The topology determines the types. If they do not match, the exception names this operator.
-    @SuppressWarnings("unchecked")
     private SessionAggregate(
             OperatorContext context,
             AggregateStore spec,
@@ -70,7 +65,7 @@ public final class SessionAggregate implements Operator {
             WindowedChanges changes,
             Folds folds) {
         Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
-        this.valueSerde = (Codec<Object>) context.valueCodec(spec.name(), spec.valueSerde());
+        Codec<?> valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
         this.table = new WindowedTable(context, spec, keys, Codecs.sessionWindowed(keys), valueSerde, changes);
         this.store = new SessionStore(table.store());
         this.gapMs = windows.inactivityGap();
@@ -91,20 +86,6 @@ public final class SessionAggregate implements Operator {
         return context -> new SessionAggregate(context, store, windows, changes, folds);
     }
 
-    @Override
-    public void process(RecordBatch in) {
-        restoreTime();
-        for (int row = 0; row < in.count(); row++) {
-            if (in.keys().isNull(row)) {
-                taskProgress.recordDropped();
-            } else {
-                in.currentRow(row);
-                process(in, row);
-            }
-        }
-        table.forward();
-    }
-
     /**
      * Restores the time of an earlier run, so that closed sessions stay closed. Without watermarks, stream time is
      * stored only when the input ends.
@@ -115,17 +96,22 @@ public final class SessionAggregate implements Operator {
         }
     }
 
-    private void process(RecordBatch in, int row) {
-        long timestampMs = in.timestampMs(row);
+    @Override
+    public void process(Row in) {
+        if (in.key().isNull()) {
+            taskProgress.recordDropped();
+            return;
+        }
+        restoreTime();
+        long timestampMs = in.timestampMs();
         streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
         long closedBeforeMs = streamTimeMs - graceMs - gapMs;
         if (closed != null) {
-            closed.emit(closedBeforeMs, in, row);
+            closed.emit(closedBeforeMs, in);
         }
-        table.readKey(in, row);
-        byte[] keyBytes = table.copyOfKey();
+        byte[] keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
         find(keyBytes, timestampMs);
-        Object key = key(in, row);
+        Object key = Objects.requireNonNull(in.key().get());
         long startMs = timestampMs;
         long endMs = timestampMs;
         Object aggregate = folds.initial().get();
@@ -136,70 +122,53 @@ public final class SessionAggregate implements Operator {
         }
         if (endMs < closedBeforeMs || table.isExpired(endMs, store.streamTimeMs())) {
             late.addMissedWindow(startMs, endMs);
-            late.finishRecord(in, row, false, closedBeforeMs);
+            late.finishRecord(in, false, closedBeforeMs);
             return;
         }
         // The user's function may throw an exception, so it is called before anything is changed.
-        Object added = folds.add().apply(key, in.values().get(row), aggregate);
+        Object added = folds.add().apply(key, in.value().get(), aggregate);
         if (startMs != timestampMs || endMs != timestampMs) {
             for (ExistingSession session : found) {
-                remove(keyBytes, session, in, row);
+                remove(keyBytes, session, in);
             }
         }
-        put(keyBytes, startMs, endMs, added, in, row);
-    }
-
-    private static Object key(RecordBatch in, int row) {
-        Object key = in.keys().get(row);
-        if (key == null) {
-            throw new IllegalStateException("Expected a key, but it is null");
-        }
-        return key;
+        put(keyBytes, startMs, endMs, added, in);
     }
 
     private void find(byte[] key, long timestampMs) {
         found.clear();
         slots.clear();
         store.find(key, timestampMs - gapMs, timestampMs + gapMs, slots);
-        KeyValueStore entries = table.store();
-        entries.load();
+        table.store().load();
         for (int i = 0; i < slots.count(); i++) {
             int slot = slots.slot(i);
-            if (entries.isPresent(slot)) {
-                Object value =
-                        valueSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot));
+            Object value = table.value(slot);
+            if (value != null) {
                 found.add(new ExistingSession(slot, slots.discriminator(i), slots.timeMs(i), value));
             }
         }
     }
 
-    private void remove(byte[] key, ExistingSession session, RecordBatch in, int row) {
-        table.copyOldValue(session.slot(), null);
+    private void remove(byte[] key, ExistingSession session, Row in) {
+        Field old = table.oldValue(session.slot(), null);
         store.remove(session.slot(), key, session.startMs(), session.endMs());
-        table.changedWithoutHeaders(session.slot(), session.endMs(), in, row);
+        table.sessionChanged(session.slot(), in, null, old, session.endMs());
     }
 
-    private void put(byte[] key, long startMs, long endMs, @Nullable Object aggregate, RecordBatch in, int row) {
+    private void put(byte[] key, long startMs, long endMs, @Nullable Object aggregate, Row in) {
         int slot = store.slot(key, startMs, endMs);
         if (slot < 0) {
             throw new IllegalStateException("Expected store " + table.store().name()
                     + " to retain open sessions, but the session that ends at " + endMs
                     + " has already expired at stream time " + streamTimeMs);
         }
-        table.clearOldValue();
+
         if (aggregate == null) {
             store.remove(slot, key, startMs, endMs);
         } else {
-            value.clear();
-            SerdeMismatch.write(valueSerde, aggregate, value);
-            table.store().put(slot, value.array(), 0, value.size());
+            table.put(slot, aggregate, endMs);
         }
-        table.changedWithoutHeaders(slot, endMs, in, row);
-    }
-
-    @Override
-    public void afterFailure() {
-        table.forward();
+        table.sessionChanged(slot, in, aggregate, Field.NULL, endMs);
     }
 
     @Override
@@ -209,7 +178,7 @@ public final class SessionAggregate implements Operator {
         boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
         // The store may delete closed sessions only after their results have been forwarded.
         store.advance(streamTimeMs);
-        table.forward();
+
         return hasForwarded;
     }
 

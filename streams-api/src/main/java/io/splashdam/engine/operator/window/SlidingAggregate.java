@@ -1,17 +1,16 @@
 package io.splashdam.engine.operator.window;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.LateRecords;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
-import io.splashdam.engine.serde.SerdeMismatch;
-import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.state.WindowStore;
@@ -19,6 +18,7 @@ import io.splashdam.streams.kstream.SlidingWindows;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +37,10 @@ public final class SlidingAggregate implements Operator {
     private final WindowStore store;
     private final TaskProgress taskProgress;
     private final LateRecords late;
-    private final Codec<Object> valueSerde;
     private final WindowAggregate.Folding folding;
     private final long differenceMs;
     private final long graceMs;
     private final @Nullable ClosedSlidingWindowEmitter closed;
-    private final ByteSink value = new ByteSink(256);
     private final SlotList slots = new SlotList();
     private final List<ExistingWindow> found = new ArrayList<>();
     private final Set<Long> starts = new HashSet<>();
@@ -58,8 +56,6 @@ public final class SlidingAggregate implements Operator {
     /** A window as it was before the current record. */
     private record ExistingWindow(long startMs, long latestMs, Object aggregate) {}
 
-    // The topology determines the types. If they do not match, the exception names this operator.
-    @SuppressWarnings("unchecked")
     private SlidingAggregate(
             OperatorContext context,
             AggregateStore spec,
@@ -67,7 +63,7 @@ public final class SlidingAggregate implements Operator {
             WindowedChanges changes,
             WindowAggregate.Folding folding) {
         Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
-        this.valueSerde = (Codec<Object>) context.valueCodec(spec.name(), spec.valueSerde());
+        Codec<?> valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
         this.table = new WindowedTable(
                 context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
         this.store = new WindowStore(table.store());
@@ -89,20 +85,6 @@ public final class SlidingAggregate implements Operator {
         return context -> new SlidingAggregate(context, store, windows, changes, folding);
     }
 
-    @Override
-    public void process(RecordBatch in) {
-        restoreTime();
-        for (int row = 0; row < in.count(); row++) {
-            if (in.keys().isNull(row) || in.values().isNull(row)) {
-                taskProgress.recordDropped();
-            } else {
-                in.currentRow(row);
-                process(in, row);
-            }
-        }
-        table.forward();
-    }
-
     /**
      * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, stream time is
      * stored only when the input ends.
@@ -113,29 +95,34 @@ public final class SlidingAggregate implements Operator {
         }
     }
 
-    private void process(RecordBatch in, int row) {
-        timestampMs = in.timestampMs(row);
+    @Override
+    public void process(Row in) {
+        if (in.key().isNull() || in.value().isNull()) {
+            taskProgress.recordDropped();
+            return;
+        }
+        restoreTime();
+        timestampMs = in.timestampMs();
         streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
         closedBeforeMs = streamTimeMs - graceMs;
         if (closed != null) {
-            closed.emit(closedBeforeMs, in, row);
+            closed.emit(closedBeforeMs, in);
         }
         if (timestampMs + 1 + differenceMs <= closedBeforeMs
                 || table.isExpired(Math.max(0, timestampMs - differenceMs), store.streamTimeMs())) {
             late.addMissedWindow(timestampMs - differenceMs, timestampMs);
-            late.finishRecord(in, row, false, closedBeforeMs);
+            late.finishRecord(in, false, closedBeforeMs);
             return;
         }
-        table.readKey(in, row);
-        keyBytes = table.copyOfKey();
+        keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
         starts.clear();
         isTaken = false;
         if (timestampMs < differenceMs) {
-            processEarly(in, row);
+            processEarly(in);
         } else {
-            processUsual(in, row);
+            processUsual(in);
         }
-        late.finishRecord(in, row, isTaken, closedBeforeMs);
+        late.finishRecord(in, isTaken, closedBeforeMs);
     }
 
     private void find(long fromMs) {
@@ -146,12 +133,9 @@ public final class SlidingAggregate implements Operator {
         entries.load();
         for (int i = 0; i < slots.count(); i++) {
             int slot = slots.slot(i);
-            if (entries.isPresent(slot)) {
+            Object aggregate = table.value(slot);
+            if (aggregate != null) {
                 int at = entries.valueAt(slot);
-                Object aggregate = valueSerde.deserialize(
-                        entries.arena(),
-                        at + TableState.TIMESTAMP_BYTES,
-                        entries.valueLength(slot) - TableState.TIMESTAMP_BYTES);
                 found.add(new ExistingWindow(slots.timeMs(i), TableState.readLong(entries.arena(), at), aggregate));
             }
         }
@@ -161,7 +145,7 @@ public final class SlidingAggregate implements Operator {
      * Updates the windows of a record whose left window begins at 0 or later. Visits the existing windows from the
      * latest to the earliest one. The last one visited gives the timestamp of the previous record.
      */
-    private void processUsual(RecordBatch in, int row) {
+    private void processUsual(Row in) {
         ExistingWindow left = null;
         ExistingWindow right = null;
         boolean isLeftThere = false;
@@ -176,10 +160,10 @@ public final class SlidingAggregate implements Operator {
                 isRightThere = true;
             } else if (endMs > timestampMs) {
                 right = right == null ? window : right;
-                update(window.startMs(), window, in, row);
+                update(window.startMs(), window, in);
             } else if (endMs == timestampMs) {
                 isLeftThere = true;
-                update(window.startMs(), window, in, row);
+                update(window.startMs(), window, in);
                 if (window.latestMs() >= timestampMs) {
                     // An earlier record with the same timestamp has already created all windows.
                     return;
@@ -191,16 +175,16 @@ public final class SlidingAggregate implements Operator {
                 break;
             }
         }
-        beginRightOf(previousMs, true, in, row);
+        beginRightOf(previousMs, true, in);
         if (!isLeftThere) {
             boolean holdsPrevious = previousMs != TaskProgress.NONE && timestampMs - differenceMs <= previousMs;
             Object aggregate = left != null && holdsPrevious
                     ? left.aggregate()
                     : folding.initial().get();
-            update(timestampMs - differenceMs, aggregate, timestampMs, in, row);
+            update(timestampMs - differenceMs, aggregate, timestampMs, in);
         }
         if (!isRightThere) {
-            beginRight(right, in, row);
+            beginRight(right, in);
         }
     }
 
@@ -208,7 +192,7 @@ public final class SlidingAggregate implements Operator {
      * Updates the windows of a record whose left window would begin before time 0. A single window that begins at 0
      * replaces the left windows of all such records.
      */
-    private void processEarly(RecordBatch in, int row) {
+    private void processEarly(Row in) {
         ExistingWindow first = null;
         ExistingWindow right = null;
         boolean isRightThere = false;
@@ -221,7 +205,7 @@ public final class SlidingAggregate implements Operator {
                 previousMs = window.latestMs() < timestampMs ? window.latestMs() : TaskProgress.NONE;
             } else if (window.startMs() <= timestampMs) {
                 right = window;
-                update(window.startMs(), window, in, row);
+                update(window.startMs(), window, in);
             } else {
                 isRightThere = true;
             }
@@ -230,13 +214,13 @@ public final class SlidingAggregate implements Operator {
             right = first;
         }
         if (!isRightThere) {
-            beginRight(right, in, row);
+            beginRight(right, in);
         }
-        beginRightOf(previousMs, false, in, row);
+        beginRightOf(previousMs, false, in);
         if (first == null) {
-            update(0, folding.initial().get(), timestampMs, in, row);
+            update(0, folding.initial().get(), timestampMs, in);
         } else {
-            update(0, first, in, row);
+            update(0, first, in);
         }
     }
 
@@ -244,12 +228,12 @@ public final class SlidingAggregate implements Operator {
      * Creates the right window of the previous record, if it does not exist yet. The current record is the first one in
      * it.
      */
-    private void beginRightOf(long previousMs, boolean isNearNeeded, RecordBatch in, int row) {
+    private void beginRightOf(long previousMs, boolean isNearNeeded, Row in) {
         if (previousMs == TaskProgress.NONE || starts.contains(previousMs + 1)) {
             return;
         }
         if (!isNearNeeded || previousMs + 1 + differenceMs >= timestampMs) {
-            update(previousMs + 1, folding.initial().get(), timestampMs, in, row);
+            update(previousMs + 1, folding.initial().get(), timestampMs, in);
         }
     }
 
@@ -257,30 +241,29 @@ public final class SlidingAggregate implements Operator {
      * Creates the right window of the current record, if later records exist. It has the same records as {@code later},
      * which contains the current record and later ones.
      */
-    private void beginRight(@Nullable ExistingWindow later, RecordBatch in, int row) {
+    private void beginRight(@Nullable ExistingWindow later, Row in) {
         if (later != null && later.latestMs() > timestampMs) {
-            table.clearOldValue();
-            put(timestampMs + 1, later.aggregate(), later.latestMs(), in, row);
+            put(timestampMs + 1, later.aggregate(), Field.NULL, later.latestMs(), in);
         }
     }
 
-    private void update(long startMs, ExistingWindow window, RecordBatch in, int row) {
-        update(startMs, window.aggregate(), window.latestMs(), in, row);
+    private void update(long startMs, ExistingWindow window, Row in) {
+        update(startMs, window.aggregate(), window.latestMs(), in);
     }
 
-    private void update(long startMs, @Nullable Object aggregate, long latestMs, RecordBatch in, int row) {
+    private void update(long startMs, @Nullable Object aggregate, long latestMs, Row in) {
         if (startMs + differenceMs < closedBeforeMs) {
             late.addMissedWindow(startMs, startMs + differenceMs);
             return;
         }
         isTaken = true;
-        Object key = in.keys().get(row);
+        Object key = in.key().get();
         if (key == null) {
             throw new IllegalStateException("Expected a key, but it is null");
         }
-        Object next = folding.fold().apply(key, in.values().get(row), aggregate);
-        table.copyOldValue(slot(startMs), aggregate);
-        put(startMs, next, aggregate == null ? timestampMs : Math.max(timestampMs, latestMs), in, row);
+        Object next = folding.fold().apply(key, in.value().get(), aggregate);
+        Field old = table.oldValue(slot(startMs), aggregate);
+        put(startMs, next, old, aggregate == null ? timestampMs : Math.max(timestampMs, latestMs), in);
     }
 
     private int slot(long startMs) {
@@ -294,23 +277,10 @@ public final class SlidingAggregate implements Operator {
         return slot;
     }
 
-    private void put(long startMs, @Nullable Object aggregate, long latestMs, RecordBatch in, int row) {
-        KeyValueStore entries = table.store();
+    private void put(long startMs, @Nullable Object aggregate, Field old, long latestMs, Row in) {
         int slot = slot(startMs);
-        if (aggregate == null) {
-            entries.delete(slot);
-        } else {
-            value.clear();
-            value.writeLong(latestMs);
-            SerdeMismatch.write(valueSerde, aggregate, value);
-            entries.put(slot, value.array(), 0, value.size());
-        }
-        table.changed(slot, latestMs, in, row);
-    }
-
-    @Override
-    public void afterFailure() {
-        table.forward();
+        table.put(slot, aggregate, latestMs);
+        table.changed(slot, in, null, aggregate, old, latestMs);
     }
 
     @Override
@@ -320,7 +290,7 @@ public final class SlidingAggregate implements Operator {
         boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs);
         // The store may delete closed windows only after their results have been forwarded.
         store.advance(streamTimeMs);
-        table.forward();
+
         return hasForwarded;
     }
 

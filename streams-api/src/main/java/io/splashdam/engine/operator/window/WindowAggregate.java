@@ -1,22 +1,24 @@
 package io.splashdam.engine.operator.window;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.LateRecords;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
+import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
+import io.splashdam.engine.operator.table.Count;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.serde.Codecs;
-import io.splashdam.engine.serde.SerdeMismatch;
-import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Window;
-import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.Windows;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class WindowAggregate implements Operator {
     private final WindowedTable table;
     private final WindowSlots slots;
-    private final Codec<Object> valueSerde;
-    private final Folding folding;
+    private final TaskProgress taskProgress;
+
+    /** Null if the records are counted, for which neither keys nor values are deserialized. */
+    private final @Nullable Folding folding;
+
     private final @Nullable ClosedWindowEmitter closed;
-    private final ByteSink value = new ByteSink(256);
 
     /**
      * Represents the user's function. Returns the new aggregate after one more record. {@code value} may be null;
@@ -43,21 +47,20 @@ public final class WindowAggregate implements Operator {
         Object apply(Object key, @Nullable Object value, @Nullable Object aggregate);
     }
 
-    // The topology determines the types. If they do not match, the exception names this operator.
-    @SuppressWarnings("unchecked")
     private WindowAggregate(
             OperatorContext context,
             AggregateStore store,
             Windows<?> windows,
             WindowedChanges changes,
-            Folding folding) {
+            @Nullable Folding folding) {
         Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
-        this.valueSerde = (Codec<Object>) context.valueCodec(store.name(), store.valueSerde());
+        Codec<?> values = context.valueCodec(store.name(), store.valueSerde());
         this.table =
-                new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), valueSerde, changes);
+                new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
         WindowStore windowed = new WindowStore(table.store());
+        this.taskProgress = context.progress();
         this.slots = new WindowSlots(
-                windows, windowed, table, context.progress(), LateRecords.of(context, changes.isLateForwarded()));
+                windows, windowed, table, taskProgress, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
         this.folding = folding;
     }
@@ -76,70 +79,67 @@ public final class WindowAggregate implements Operator {
         return context -> new WindowAggregate(context, store, windows, changes, folding);
     }
 
+    /** Returns a factory for an operator that counts records in {@code store}, whose values have the serde of longs. */
+    public static OperatorFactory counting(AggregateStore store, Windows<?> windows, WindowedChanges changes) {
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return new WindowAggregate(context, store, windows, changes, null);
+            }
+
+            @Override
+            public boolean ignoresValues() {
+                return !changes.isLateForwarded();
+            }
+
+            @Override
+            public boolean runsUserCode() {
+                return false;
+            }
+        };
+    }
+
     @Override
-    public void process(RecordBatch in) {
-        ClosedWindowEmitter onClose = closed;
-        if (onClose == null) {
-            process(in, 0, in.count());
-        } else {
-            for (int row = 0; row < in.count(); row++) {
-                slots.advance(in, row);
-                onClose.emit(slots.closedUpToMs(), in, row);
-                process(in, row, row + 1);
-            }
+    public void process(Row in) {
+        if (in.key().isNull()) {
+            taskProgress.recordDropped();
+            return;
         }
-        table.forward();
-    }
-
-    private void process(RecordBatch in, int from, int to) {
-        slots.find(in, from, to);
-        for (int row = from; row < to; row++) {
-            in.currentRow(row);
-            for (int i = slots.from(row); i < slots.to(row); i++) {
-                update(in, row, slots.slot(i), slots.ownWindow(i));
-            }
+        slots.advance(in);
+        if (closed != null) {
+            closed.emit(slots.closedUpToMs(), in);
+        }
+        int count = slots.find(in);
+        for (int i = 0; i < count; i++) {
+            update(in, slots.slot(i), slots.ownWindow(i));
         }
     }
 
-    private void update(RecordBatch in, int row, int slot, @Nullable Window own) {
+    @Override
+    public void readAhead(NextKeys keys) {
+        slots.readAhead(keys);
+    }
+
+    private void update(Row in, int slot, @Nullable Window own) {
         KeyValueStore store = table.store();
-        long timestampMs = in.timestampMs(row);
-        Object aggregate = null;
+        long timestampMs = in.timestampMs();
         if (store.isPresent(slot)) {
-            int at = store.valueAt(slot);
-            timestampMs = Math.max(timestampMs, TableState.readLong(store.arena(), at));
-            aggregate = valueSerde.deserialize(
-                    store.arena(),
-                    at + TableState.TIMESTAMP_BYTES,
-                    store.valueLength(slot) - TableState.TIMESTAMP_BYTES);
+            timestampMs = Math.max(timestampMs, TableState.readLong(store.arena(), store.valueAt(slot)));
         }
-        Object key = in.keys().get(row);
-        if (key == null) {
-            throw new IllegalStateException("Expected a key, but it is null");
-        }
-        if (aggregate == null) {
-            aggregate = folding.initial().get();
-        }
-        table.copyOldValue(slot, aggregate);
-        Object next = folding.fold().apply(key, in.values().get(row), aggregate);
-        if (next == null) {
-            store.delete(slot);
+        Field old;
+        Object next;
+        if (folding == null) {
+            old = table.oldValue(slot, 0L);
+            next = Count.count(store, slot) + 1;
         } else {
-            value.clear();
-            value.writeLong(timestampMs);
-            SerdeMismatch.write(valueSerde, next, value);
-            store.put(slot, value.array(), 0, value.size());
+            Object stored = table.value(slot);
+            Object aggregate = stored != null ? stored : folding.initial().get();
+            old = table.oldValue(slot, aggregate);
+            next = folding.fold()
+                    .apply(Objects.requireNonNull(in.key().get()), in.value().get(), aggregate);
         }
-        if (own == null) {
-            table.changed(slot, timestampMs, in, row);
-        } else {
-            table.changed(new Windowed<>(key, own), slot, timestampMs, in, row);
-        }
-    }
-
-    @Override
-    public void afterFailure() {
-        table.forward();
+        table.put(slot, next, timestampMs);
+        table.changed(slot, in, own, next, old, timestampMs);
     }
 
     @Override

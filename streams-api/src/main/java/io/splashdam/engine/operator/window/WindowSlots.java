@@ -1,7 +1,11 @@
 package io.splashdam.engine.operator.window;
 
+import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.LateRecords;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.NextKeys;
+import io.splashdam.engine.operator.Operator;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -14,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the open windows of the rows of a batch, and loads a slot of the store for each window with one lookup.
+ * Finds the open windows of a record, and loads a slot of the store for each of them.
  *
  * <p>Owned by the task's thread. A window is closed when stream time has passed its end by the grace period. Stream
  * time is the highest timestamp that this operator has received, or its watermark.
@@ -37,12 +41,9 @@ final class WindowSlots {
     private final TaskProgress taskProgress;
     private final LateRecords late;
     private long streamTimeMs = TaskProgress.NONE;
-    /** For each row, the index after its last slot in {@link #slots}. */
-    private int[] ends = new int[RecordBatch.FULL_RECORDS];
 
-    private int[] slots = new int[RecordBatch.FULL_RECORDS];
+    private int[] slots = new int[1];
     private int count;
-    private int first;
 
     WindowSlots(
             Windows<?> windows, WindowStore store, WindowedTable table, TaskProgress taskProgress, LateRecords late) {
@@ -86,14 +87,13 @@ final class WindowSlots {
     }
 
     /**
-     * Emits the closed windows, deletes the expired ones and forwards the changes. Returns whether a window was emitted.
+     * Emits the closed windows and deletes the expired ones. Returns whether a window was emitted.
      *
      * @param emitter null if results are emitted on each update instead
      */
     boolean closeWindows(@Nullable ClosedWindowEmitter emitter) {
         boolean hasEmitted = emitter != null && emitter.emit(closedUpToMs());
         expire();
-        table.forward();
         return hasEmitted;
     }
 
@@ -118,29 +118,51 @@ final class WindowSlots {
         return streamTimeMs - graceMs;
     }
 
-    /**
-     * Finds the windows of the rows from {@code from} (inclusive) to {@code to} (exclusive). The slots of all other
-     * rows are no longer available.
-     */
-    void find(RecordBatch in, int from, int to) {
-        count = 0;
-        ownWindows.clear();
-        restoreTime();
-        if (ends.length < to) {
-            ends = new int[to];
+    /** Loads the windows of announced records with one lookup; see {@link Operator#readAhead}. */
+    void readAhead(NextKeys next) {
+        if (own != null || startMs >= 0 || !table.canReadAhead(next)) {
+            return;
         }
-        first = from;
-        for (int row = from; row < to; row++) {
-            if (!in.keys().isNull(row)) {
-                int before = count;
-                find(in, row);
-                late.finishRecord(in, row, count > before, closedUpToMs());
-            } else {
-                taskProgress.recordDropped();
+        Column keys = next.batch().keys();
+        for (int row = next.from(); row < next.to(); row++) {
+            long timestampMs = keys.isNull(row) ? -1 : next.batch().timestampMs(row);
+            for (long start = firstStartMs(timestampMs); start >= 0 && start <= timestampMs; start += advanceMs) {
+                store.readAhead(keys.bytes(), keys.at(row), keys.length(row), start);
             }
-            ends[row] = count;
         }
         store.entries().load();
+    }
+
+    /** Finds the open windows of a record with a key, after {@link #advance}. Returns their number. */
+    int find(Row in) {
+        count = 0;
+        ownWindows.clear();
+        Field key = table.key(in);
+        long timestampMs = in.timestampMs();
+        if (own != null) {
+            own.windowsFor(timestampMs).forEach((start, window) -> addOwn(key, start, window));
+        } else if (startMs < 0) {
+            addTimeWindows(key, timestampMs);
+        } else if (timestampMs >= startMs) {
+            add(key, startMs);
+        }
+        late.finishRecord(in, count > 0, closedUpToMs());
+        store.entries().load();
+        return count;
+    }
+
+    private long firstStartMs(long timestampMs) {
+        return Math.max(0, timestampMs - sizeMs + advanceMs) / advanceMs * advanceMs;
+    }
+
+    private void addTimeWindows(Field key, long timestampMs) {
+        for (long start = firstStartMs(timestampMs); start <= timestampMs; start += advanceMs) {
+            long end = start + sizeMs;
+            boolean isOpen = end < 0 || end > closedUpToMs();
+            if (!isOpen || !add(key, start)) {
+                late.addMissedWindow(start, end);
+            }
+        }
     }
 
     /**
@@ -154,40 +176,13 @@ final class WindowSlots {
     }
 
     /** Advances stream time to the timestamp of a row. Called before the windows of the row are found. */
-    void advance(RecordBatch in, int row) {
+    void advance(Row in) {
         restoreTime();
-        if (!in.keys().isNull(row)) {
-            streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs(row));
-        }
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
     }
 
-    private void find(RecordBatch in, int row) {
-        long timestampMs = in.timestampMs(row);
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
-        table.readKey(in, row);
-        if (own != null) {
-            in.currentRow(row);
-            own.windowsFor(timestampMs).forEach(this::addOwn);
-            return;
-        }
-        if (startMs >= 0) {
-            if (timestampMs >= startMs) {
-                add(startMs);
-            }
-            return;
-        }
-        long first = Math.max(0, timestampMs - sizeMs + advanceMs) / advanceMs * advanceMs;
-        for (long start = first; start <= timestampMs; start += advanceMs) {
-            long end = start + sizeMs;
-            boolean isOpen = end < 0 || end > closedUpToMs();
-            if (!isOpen || !add(start)) {
-                late.addMissedWindow(start, end);
-            }
-        }
-    }
-
-    private void addOwn(long windowStartMs, Window window) {
-        if (window.end() > closedUpToMs() && add(windowStartMs)) {
+    private void addOwn(Field key, long windowStartMs, Window window) {
+        if (window.end() > closedUpToMs() && add(key, windowStartMs)) {
             ownWindows.add(window);
         } else {
             late.addMissedWindow(windowStartMs, window.end());
@@ -198,8 +193,8 @@ final class WindowSlots {
      * Adds the slot of a window. Returns false if the store has already deleted the window. This happens if the store's
      * time was advanced before a restart or by another stream.
      */
-    private boolean add(long windowStartMs) {
-        int slot = store.slot(table.keyBytes(), table.keyAt(), table.keyLength(), windowStartMs);
+    private boolean add(Field key, long windowStartMs) {
+        int slot = store.slot(key.bytes(), key.at(), key.length(), windowStartMs);
         if (slot < 0) {
             return false;
         }
@@ -208,16 +203,6 @@ final class WindowSlots {
         }
         slots[count++] = slot;
         return true;
-    }
-
-    /** Returns the index of a row's first slot. */
-    int from(int row) {
-        return row == first ? 0 : ends[row - 1];
-    }
-
-    /** Returns the index after a row's last slot. */
-    int to(int row) {
-        return ends[row];
     }
 
     int slot(int index) {

@@ -1,22 +1,25 @@
 package io.splashdam.engine.operator.window;
 
-import io.splashdam.engine.operator.Column;
+import io.splashdam.engine.operator.Field;
+import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.OperatorContext;
-import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
-import io.splashdam.engine.operator.RecordBatch;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.AggregateStore;
 import io.splashdam.engine.operator.table.CachedChanges;
 import io.splashdam.engine.operator.table.TableState;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.SerdeMismatch;
 import io.splashdam.engine.time.Emit;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
+import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.header.Header;
@@ -46,13 +49,8 @@ final class WindowedTable {
     private final int keyBackBytes;
     private final int valueFrontBytes;
     private final ByteSink key = new ByteSink(64);
-    private final RecordBatch out = new RecordBatch();
-    private final ByteSink oldValue = new ByteSink(256);
+    private final ByteSink value = new ByteSink(256);
     private final CachedChanges cached;
-    private boolean hasOldValue;
-    private byte[] keyBytes = {};
-    private int keyAt;
-    private int keyLength;
 
     /**
      * Creates the table for the store that {@code spec} names.
@@ -85,47 +83,43 @@ final class WindowedTable {
         this.keyFrontBytes = shape.prefixBytes();
         this.keyBackBytes = shape.kind() == StoreShape.Kind.WINDOW ? Integer.BYTES : 0;
         this.valueFrontBytes = store.spec().layout().prefixBytes();
-        clear();
     }
 
     KeyValueStore store() {
         return store;
     }
 
-    /**
-     * Reads the key of a row, which must not be null. It is then available as {@link #keyBytes}, {@link #keyAt} and
-     * {@link #keyLength}.
-     */
-    void readKey(RecordBatch in, int row) {
-        Column keys = in.keys();
-        if (keys.hasBytes(row, keySerde)) {
-            keyBytes = keys.bytes();
-            keyAt = keys.at(row);
-            keyLength = keys.length(row);
+    /** Returns the serialized key of a row, which must have one. It is valid until the next call. */
+    Field key(Row in) {
+        return in.key().serialized(keySerde, key);
+    }
+
+    /** Returns true if announced keys are those of this table, and have their timestamps. */
+    boolean canReadAhead(NextKeys keys) {
+        return keys.hasTimestamps() && keys.areKeysOf(store, keySerde);
+    }
+
+    /** Returns the value of a loaded slot as an object, or null if it has none. */
+    @Nullable
+    Object value(int slot) {
+        return store.isPresent(slot)
+                ? valueSerde.deserialize(
+                        store.arena(), store.valueAt(slot) + valueFrontBytes, store.valueLength(slot) - valueFrontBytes)
+                : null;
+    }
+
+    /** Sets the value of a slot, or deletes it if {@code next} is null. Sessions are stored without a timestamp. */
+    void put(int slot, @Nullable Object next, long timestampMs) {
+        if (next == null) {
+            store.delete(slot);
             return;
         }
-        in.currentRow(row);
-        key.clear();
-        keys.serialize(row, keySerde, key);
-        keyBytes = key.array();
-        keyAt = 0;
-        keyLength = key.size();
-    }
-
-    byte[] copyOfKey() {
-        return Arrays.copyOfRange(keyBytes, keyAt, keyAt + keyLength);
-    }
-
-    byte[] keyBytes() {
-        return keyBytes;
-    }
-
-    int keyAt() {
-        return keyAt;
-    }
-
-    int keyLength() {
-        return keyLength;
+        value.clear();
+        if (valueFrontBytes > 0) {
+            value.writeLong(timestampMs);
+        }
+        SerdeMismatch.write(valueSerde, next, value);
+        store.put(slot, value.array(), 0, value.size());
     }
 
     /**
@@ -139,95 +133,45 @@ final class WindowedTable {
         return timeMs / shape.segmentMs() < Math.max(0, storeTimeMs - shape.retentionMs()) / shape.segmentMs();
     }
 
-    /** Returns true if nothing is forwarded before the commit. */
-    boolean isCaching() {
-        return isCaching;
+    /**
+     * Returns a copy of a slot's value as the old value of its next change. Copies nothing if that is not needed.
+     *
+     * @param initial the old value if the slot has none
+     */
+    Field oldValue(int slot, @Nullable Object initial) {
+        if (!isOldValueSent || isCaching) {
+            return Field.NULL;
+        }
+        return store.isPresent(slot) || initial == null
+                ? copyOfValue(slot)
+                : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
     }
 
     /**
-     * Copies the current value of a slot, which the next change replaces. Does nothing if no downstream operator needs
-     * replaced values.
+     * Forwards the new value of a slot, unless only the last value of each commit or the final one is forwarded.
      *
-     * @param initial the replaced value if the slot has none
+     * @param own the window if the application has defined it, because it cannot be read from the key's bytes
      */
-    // The topology determines the types. If they do not match, the exception names this operator.
-    @SuppressWarnings("unchecked")
-    void copyOldValue(int slot, @Nullable Object initial) {
-        if (!isOldValueSent || isCaching) {
-            return;
-        }
-        oldValue.clear();
-        hasOldValue = store.isPresent(slot) || initial != null;
-        if (store.isPresent(slot)) {
-            oldValue.write(
-                    store.arena(), store.valueAt(slot) + valueFrontBytes, store.valueLength(slot) - valueFrontBytes);
-        } else if (initial != null) {
-            ((Codec<Object>) valueSerde).serialize(initial, oldValue);
-        }
-    }
-
-    /** Notes that the next change does not replace any value. */
-    void clearOldValue() {
-        oldValue.clear();
-        hasOldValue = false;
-    }
-
-    private void addOldValue(byte @Nullable [] bytes, int at, int length) {
-        Column old = out.oldValues();
-        if (old == null) {
-            return;
-        }
-        if (bytes == null) {
-            old.addNull();
-        } else {
-            old.addBytes(bytes, at, length);
-        }
-    }
-
-    /** Forwards the new value of a slot, unless only the last value of each commit is forwarded. */
-    void changed(int slot, long timestampMs, RecordBatch in, int row) {
+    void changed(int slot, Row in, @Nullable Window own, @Nullable Object next, Field old, long timestampMs) {
         if (!isCaching) {
-            emit(slot, timestampMs, in.origin(row), in.headers(row));
+            Field windowed = own == null
+                    ? copyOfKey(slot)
+                    : Field.of(new Windowed<>(Objects.requireNonNull(in.key().get()), own));
+            forward(windowed, Field.of(next), old, timestampMs, in.headers(), in.origin());
         } else if (!isOnClose) {
-            cached.onWrite(slot, in, row);
-            if (!store.isPresent(slot)) {
-                cached.onDeletion(slot, in.timestampMs(row));
+            cached.onWrite(slot, in);
+            if (next == null) {
+                cached.onDeletion(slot, in.timestampMs());
             }
         }
     }
 
-    /** Like {@link #changed}, for a window of the application's own, which cannot be read from the key's bytes. */
-    void changed(Windowed<?> windowed, int slot, long timestampMs, RecordBatch in, int row) {
-        if (isCaching) {
-            changed(slot, timestampMs, in, row);
-            return;
-        }
-        out.keys().addObject(windowed);
-        addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
-        addValue(slot, true);
-        out.endRow(timestampMs, in.origin(row));
-        out.setLastHeaders(in.headers(row));
-        if (out.isFull()) {
-            forward();
-        }
-    }
-
     /** Like {@link #changed}, for a session. As in Kafka Streams, it has headers only if it comes from the cache. */
-    void changedWithoutHeaders(int slot, long timestampMs, RecordBatch in, int row) {
+    void sessionChanged(int slot, Row in, @Nullable Object next, Field old, long endMs) {
         if (!isCaching) {
-            emit(slot, timestampMs, in.origin(row), List.of());
+            forward(copyOfKey(slot), Field.of(next), old, endMs, List.of(), in.origin());
         } else if (!isOnClose) {
-            cached.onWrite(slot, in, row);
-        }
-    }
-
-    /** Forwards a copy of a slot's value. */
-    void emit(int slot, long timestampMs, int origin, List<Header> headers) {
-        addOldValue(hasOldValue ? oldValue.array() : null, 0, oldValue.size());
-        add(slot, timestampMs, origin, true);
-        out.setLastHeaders(headers);
-        if (out.isFull()) {
-            forward();
+            cached.onWrite(slot, in);
         }
     }
 
@@ -237,62 +181,50 @@ final class WindowedTable {
      * @param storedKey the key as it is in the store
      * @param stored the value as it is in the store
      */
-    void emitFinal(byte[] storedKey, byte[] stored, long timestampMs, int origin, List<Header> headers) {
-        out.keys().addBytes(storedKey, keyFrontBytes, storedKey.length - keyFrontBytes - keyBackBytes);
-        out.values().addBytes(stored, valueFrontBytes, stored.length - valueFrontBytes);
-        addOldValue(null, 0, 0);
-        out.endRow(timestampMs, origin);
-        out.setLastHeaders(headers);
-        if (out.isFull()) {
-            forward();
-        }
+    void emitFinal(byte[] storedKey, byte[] stored, long timestampMs, @Nullable Origin origin, List<Header> headers) {
+        forward(
+                Field.of(storedKey, keyFrontBytes, storedKey.length - keyFrontBytes - keyBackBytes, windowedSerde),
+                Field.of(stored, valueFrontBytes, stored.length - valueFrontBytes, valueSerde),
+                Field.NULL,
+                timestampMs,
+                headers,
+                origin);
+    }
+
+    private void forward(
+            Field windowed, Field next, Field old, long timestampMs, List<Header> headers, @Nullable Origin origin) {
+        output.forward(new Row(windowed, next, isOldValueSent ? old : null, timestampMs, headers, origin, false));
     }
 
     boolean isOnClose() {
         return isOnClose;
     }
 
-    /** Completes a batch and forwards its changes. */
-    void forward() {
-        output.forward(out);
-        clear();
-    }
-
-    private void clear() {
-        out.clear();
-        out.keys().serde(windowedSerde);
-        out.values().serde(valueSerde);
-        if (isOldValueSent) {
-            out.beginOldValues().serde(valueSerde);
-        }
-    }
-
-    /** Forwards all changes since the last commit. Keys and values are not copied from the store. */
+    /** Forwards the cached changes. */
     void flush() {
-        if (!isCaching || isOnClose) {
-            return;
+        if (isCaching && !isOnClose) {
+            cached.flush(this::forwardCached);
         }
-        int count = cached.beginFlush();
-        int next = 0;
-        while (next < count) {
-            clear();
-            out.keys().borrow(store.arena(), windowedSerde);
-            out.values().borrow(store.arena(), valueSerde);
-            for (; next < count && !out.isFull(); next++) {
-                int slot = cached.slot(next);
-                // A negative first byte marks an entry that holds a time, not a window.
-                boolean isWindow = store.arena()[store.keyAt(slot)] >= 0;
-                if (isWindow && (store.isPresent(slot) || store.wasPresent(slot))) {
-                    byte[] replaced = isOldValueSent ? store.committedValue(slot) : null;
-                    addOldValue(replaced, valueFrontBytes, replaced == null ? 0 : replaced.length - valueFrontBytes);
-                    add(slot, timeMs(slot), OperatorFailure.NO_ORIGIN, false);
-                    out.setLastHeaders(cached.headers(slot));
-                }
-            }
-            output.forward(out);
+    }
+
+    private void forwardCached(int slot, @Nullable Origin origin, List<Header> headers) {
+        // A negative first byte marks an entry that holds a time, not a window.
+        boolean isWindow = store.arena()[store.keyAt(slot)] >= 0;
+        if (isWindow && (store.isPresent(slot) || store.wasPresent(slot))) {
+            Field old =
+                    isOldValueSent ? TableState.committedValue(store, slot, valueFrontBytes, valueSerde) : Field.NULL;
+            forward(copyOfKey(slot), copyOfValue(slot), old, timeMs(slot), headers, origin);
         }
-        cached.endFlush();
-        clear();
+    }
+
+    private Field copyOfKey(int slot) {
+        int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
+        return Field.copyOf(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
+    }
+
+    private Field copyOfValue(int slot) {
+        int length = store.valueLength(slot) - valueFrontBytes;
+        return Field.copyOf(store.arena(), store.valueAt(slot) + valueFrontBytes, length, valueSerde);
     }
 
     /**
@@ -307,31 +239,6 @@ final class WindowedTable {
                 .shape()
                 .timeMs(store.arena(), store.keyAt(slot) + keyFrontBytes, store.keyLength(slot) - keyFrontBytes);
         return store.isPresent(slot) ? windowMs : cached.deletedAtMs(slot, windowMs);
-    }
-
-    private void add(int slot, long timestampMs, int origin, boolean isCopied) {
-        byte[] arena = store.arena();
-        int at = store.keyAt(slot) + keyFrontBytes;
-        int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
-        if (isCopied) {
-            out.keys().addBytes(arena, at, length);
-        } else {
-            out.keys().addSlice(at, length);
-        }
-        addValue(slot, isCopied);
-        out.endRow(timestampMs, origin);
-    }
-
-    private void addValue(int slot, boolean isCopied) {
-        int valueAt = store.valueAt(slot) + valueFrontBytes;
-        int valueLength = store.valueLength(slot) - valueFrontBytes;
-        if (!store.isPresent(slot)) {
-            out.values().addNull();
-        } else if (isCopied) {
-            out.values().addBytes(store.arena(), valueAt, valueLength);
-        } else {
-            out.values().addSlice(valueAt, valueLength);
-        }
     }
 
     EmittedTime emittedTime(LongSupplier readStored, LongConsumer writeStored) {
