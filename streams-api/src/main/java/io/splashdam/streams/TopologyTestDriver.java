@@ -487,7 +487,7 @@ public class TopologyTestDriver implements Closeable {
     /** Processes and commits one record after the other, including those that the topology writes for itself. */
     private void processAll() {
         refillGlobals();
-        for (UnprocessedRecords.Entry next = unprocessed.poll(); next != null; next = unprocessed.poll()) {
+        for (UnprocessedRecords.Entry next = nextRecord(); next != null; next = nextRecord()) {
             Engine engine = Objects.requireNonNull(readers.get(next.topic()));
             fill(batch, new TopicPartition(next.topic(), 0), next.offset(), next.record());
             engine.process(batch);
@@ -495,6 +495,10 @@ public class TopologyTestDriver implements Closeable {
             engine.commit();
             refillGlobals();
         }
+    }
+
+    private UnprocessedRecords.@Nullable Entry nextRecord() {
+        return unprocessed.poll(readers.keySet(), nowMs, config.maxTaskIdleMs());
     }
 
     private void refillGlobals() {

@@ -1,16 +1,16 @@
 /**
- * The operators of a topology. Each operator processes a batch of records and forwards its results to the operators
- * downstream.
+ * The operators of a topology. Each operator processes one record and forwards its results at once, so a record passes all
+ * operators of its task before the next one starts (ADR 60).
  *
  * <pre>
- *   RecordBatch: keys values timestamps origins     columns; the bytes of a row are deserialized at their first use
+ *   Row: key value timestamp headers origin        bytes are deserialized at their first use
  *        │ process
  *        ▼
- *   Operator ── Output.forward ─► Operator …        receives a batch that is valid until process returns
+ *   Operator ── Output.forward ─► Operator …       depth first, children in the order in which they were added
  * </pre>
  *
- * <p>Operators and batches are owned by the task's thread. Operators have no access to topics, clocks or threads. They
- * get their stores from the {@link OperatorContext} with which they are created.
+ * <p>Operators and rows are owned by the task's thread. Operators have no access to topics, clocks or threads. They get
+ * their stores from the {@link OperatorContext} with which they are created.
  */
 @NullMarked
 package io.splashdam.engine.operator;

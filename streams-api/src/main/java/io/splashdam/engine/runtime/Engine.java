@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * is not affected.
  */
 public final class Engine implements AutoCloseable {
-    private final ProcessorTopology topology;
+    /** How long the results of workers are processed before the engine closes. They are limited to a fraction of it. */
+    private static final long MAX_FINISH_MS = 5_000;
+
     private final TaskPlan taskPlan;
     private final EngineConfig config;
     private final LogClient logClient;
@@ -83,7 +85,7 @@ public final class Engine implements AutoCloseable {
             LogClient logClient,
             StoreOpener stores,
             OutputTransaction transaction) {
-        this.topology = topology;
+
         this.taskPlan = taskPlan;
         this.config = config;
         this.logClient = logClient;
@@ -155,13 +157,14 @@ public final class Engine implements AutoCloseable {
 
     /**
      * Stops the workers, and processes what they have computed, so that no function is called again for these records.
-     * Other records are not processed any more.
+     * If the downstream functions have become too slow for that, the rest is left to the next run, as after a crash.
      *
      * @throws ProcessingFailure if the user's code throws an exception
      */
     void finishWorkers() {
         stopWorkers();
-        while (hasNext()) {
+        long endMs = taskRunner.turn().nowMs() + MAX_FINISH_MS;
+        while (hasNext() && taskRunner.turn().nowMs() < endMs) {
             processTurn();
             if (pressure() != CommitSchedule.Pressure.NONE || hasPendingAsyncCalls()) {
                 commit();

@@ -100,7 +100,7 @@ public record EngineConfig(
     }
 
     /** Returns {@code max.task.idle.ms}: how long a task waits for an empty partition. */
-    long maxTaskIdleMs() {
+    public long maxTaskIdleMs() {
         return number(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0);
     }
 

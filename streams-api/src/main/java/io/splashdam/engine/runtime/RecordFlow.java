@@ -57,7 +57,10 @@ final class RecordFlow {
     /** The group with which the next turn begins, so that a slow one does not keep the others from running. */
     private int nextGroup;
 
+    // The state of the current turn.
     private boolean isTurnOver;
+    private int exchangedRecords;
+    private long exchangedNs;
 
     RecordFlow(Turn turn, LocalPartitions exchanges, RunnerMetrics metrics, BooleanSupplier areOutputsFull) {
         this.turn = turn;
@@ -157,20 +160,27 @@ final class RecordFlow {
         int records = 0;
         turn.begin();
         isTurnOver = false;
+        exchangedRecords = 0;
+        exchangedNs = 0;
         for (int i = 0; i < groups.size() && !isTurnOver; i++) {
             nextGroup %= groups.size();
-            ConnectedTasks group = groups.get(nextGroup++);
-            group.order().refresh(nowMs);
+            records += process(groups.get(nextGroup++), nowMs);
+        }
+        workerLimit.record(exchangedRecords, exchangedNs);
+        return records;
+    }
 
-            for (int run = processRun(group); run > 0; run = isTurnOver ? 0 : processRun(group)) {
-                records += run;
-                drainExchanges();
-                advanceWatermarks.run();
-                isTurnOver |= turn.isTurnOver() || areOutputsFull.getAsBoolean() || areStoresFull();
-            }
-            for (InputQueue queue : group.queues()) {
-                report(queue, nowMs);
-            }
+    private int process(ConnectedTasks group, long nowMs) {
+        int records = 0;
+        group.order().refresh(nowMs);
+        while (!isTurnOver && group.next() != null) {
+            records += processRun(group);
+            drainExchanges();
+            advanceWatermarks.run();
+            isTurnOver |= turn.isTurnOver() || areOutputsFull.getAsBoolean() || areStoresFull();
+        }
+        for (InputQueue queue : group.queues()) {
+            report(queue, nowMs);
         }
         return records;
     }
@@ -203,8 +213,8 @@ final class RecordFlow {
             exchanges.drain();
             long elapsedNs = System.nanoTime() - startNs;
             exchangeLimit.record(records, elapsedNs);
-            // The workers may be ahead by many runs.
-            workerLimit.record(records * MAX_RUN_RECORDS, elapsedNs * MAX_RUN_RECORDS);
+            exchangedRecords += records;
+            exchangedNs += elapsedNs;
         }
     }
 

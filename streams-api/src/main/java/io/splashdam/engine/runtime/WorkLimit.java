@@ -32,7 +32,7 @@ final class WorkLimit {
         if (items > 0) {
             double fitting = (double) items * budgetNs / Math.max(1, elapsedNs);
             long trusted = Math.max(limit, (long) items * MAX_GROWTH);
-            limit = (int) Math.max(1, Math.min(fitting, Math.min(trusted, max)));
+            limit = (int) Math.max(1, Math.min((long) fitting, Math.min(trusted, max)));
         }
     }
 }

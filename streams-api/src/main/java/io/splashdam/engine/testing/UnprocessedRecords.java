@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +21,15 @@ public final class UnprocessedRecords {
     private final PriorityQueue<Queue<Entry>> byTime = new PriorityQueue<>(
             Comparator.comparingLong(queue -> queue.element().record().timestampMs()));
 
+    /** The wall-clock time since which the other topics have waited for an empty one. */
+    private final Map<String, Long> emptySinceMs = new HashMap<>();
+
     /** Holds a record with its position. */
     public record Entry(String topic, long offset, StoredRecord record) {}
 
     /** Adds a record after the others of its topic. */
     public void add(Entry entry) {
+        emptySinceMs.remove(entry.topic());
         Queue<Entry> queue = byTopic.computeIfAbsent(entry.topic(), any -> new ArrayDeque<>());
         queue.add(entry);
         if (queue.size() == 1) {
@@ -32,16 +37,30 @@ public final class UnprocessedRecords {
         }
     }
 
-    /** Removes and returns the next record, or returns null if there is none. */
-    public @Nullable Entry poll() {
-        Queue<Entry> queue = byTime.poll();
-        if (queue == null) {
+    /**
+     * Removes and returns the next record. Returns null if there is none, or if one of the topics that are read has been
+     * empty for less than {@code max.task.idle.ms}.
+     */
+    public @Nullable Entry poll(Set<String> topics, long nowMs, long maxIdleMs) {
+        if (byTime.isEmpty() || (maxIdleMs > 0 && isIdling(topics, nowMs, maxIdleMs))) {
             return null;
         }
+        Queue<Entry> queue = byTime.remove();
         Entry next = queue.remove();
         if (!queue.isEmpty()) {
             byTime.add(queue);
         }
         return next;
+    }
+
+    private boolean isIdling(Set<String> topics, long nowMs, long maxIdleMs) {
+        boolean isIdling = false;
+        for (String topic : topics) {
+            Queue<Entry> queue = byTopic.get(topic);
+            if (queue == null || queue.isEmpty()) {
+                isIdling |= nowMs - emptySinceMs.computeIfAbsent(topic, any -> nowMs) < maxIdleMs;
+            }
+        }
+        return isIdling;
     }
 }

@@ -118,7 +118,7 @@ public record ExceptionHandlers(
                 && deadLetterTopic == null;
     }
 
-    /** Returns true if every exception stops the application, so that operators can process whole batches. */
+    /** Returns true if every exception stops the application, so that no dead letters are written. */
     public boolean failsProcessing() {
         return processing.getClass() == LogAndFailProcessingExceptionHandler.class;
     }

@@ -15,6 +15,9 @@ final class JoinTime {
     private long earliestWaitingMs = Long.MAX_VALUE;
     private boolean isResumed;
 
+    /** No record before this timestamp waits. Scans begin here, so that they do not pass the deleted records again. */
+    private long scanFromMs;
+
     void advance(long timestampMs) {
         streamTimeMs = Math.max(streamTimeMs, timestampMs);
     }
@@ -45,6 +48,7 @@ final class JoinTime {
     }
 
     void addWaiting(long timestampMs) {
+        scanFromMs = Math.min(scanFromMs, timestampMs);
         earliestWaitingMs = Math.min(earliestWaitingMs, timestampMs);
     }
 
@@ -62,8 +66,12 @@ final class JoinTime {
         earliestWaitingMs = timestampMs;
     }
 
-    long earliestWaitingMs() {
-        return earliestWaitingMs;
+    long scanFromMs() {
+        return scanFromMs;
+    }
+
+    void scanFrom(long timestampMs) {
+        scanFromMs = timestampMs;
     }
 
     /**

@@ -228,7 +228,8 @@ public final class StreamStreamJoin implements Operator {
         boolean isLeftOpen = false;
         boolean isRightOpen = false;
         List<WaitingRecords.Waiting> released = new ArrayList<>();
-        try (WaitingRecords.Cursor cursor = records.cursor()) {
+        long firstOpenMs = Long.MAX_VALUE;
+        try (WaitingRecords.Cursor cursor = records.cursor(time.scanFromMs())) {
             while (cursor.next()) {
                 WaitingRecords.Waiting next = cursor.waiting();
                 time.earliestWaiting(next.timestampMs());
@@ -239,6 +240,7 @@ public final class StreamStreamJoin implements Operator {
                         ? plan.windows().afterMs()
                         : plan.windows().beforeMs();
                 if (next.timestampMs() + openMs + graceMs >= time.streamTimeMs()) {
+                    firstOpenMs = Math.min(firstOpenMs, next.timestampMs());
                     isLeftOpen |= next.isLeft();
                     isRightOpen |= !next.isLeft();
                 } else {
@@ -248,11 +250,12 @@ public final class StreamStreamJoin implements Operator {
             }
         }
         released.forEach(records::delete);
+        time.scanFrom(firstOpenMs);
         return !released.isEmpty();
     }
 
     private void resume(WaitingRecords records) {
-        try (WaitingRecords.Cursor cursor = records.cursor()) {
+        try (WaitingRecords.Cursor cursor = records.cursor(0)) {
             if (cursor.next()) {
                 time.addWaiting(cursor.waiting().timestampMs());
             }

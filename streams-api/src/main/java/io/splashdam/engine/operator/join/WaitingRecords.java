@@ -70,8 +70,10 @@ final class WaitingRecords {
         store.delete(waiting.stored());
     }
 
-    Cursor cursor() {
-        return new Cursor(store.all());
+    /** Returns the records with this timestamp or a later one. */
+    Cursor cursor(long fromMs) {
+        return new Cursor(
+                store.range(ByteBuffer.allocate(Long.BYTES).putLong(fromMs).array(), null));
     }
 
     /** The records with the same timestamp, side and key, in the order of their arrival. */
