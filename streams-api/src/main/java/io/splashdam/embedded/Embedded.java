@@ -1,5 +1,6 @@
 package io.splashdam.embedded;
 
+import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
@@ -146,7 +147,19 @@ public final class Embedded implements LogClient {
 
     @Override
     public Map<TopicPartition, Long> committedOffsets(String applicationId) {
-        return new HashMap<>(client.groupOffsets().committed(applicationId).join());
+        return client.groupOffsets().committed(applicationId).join();
+    }
+
+    @Override
+    public Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Committed> committed =
+                client.groupOffsets().committedWithMetadata(applicationId).join();
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            Committed found = committed.get(partition);
+            metadata.put(partition, found == null ? "" : found.metadata());
+        }
+        return metadata;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.embedded;
 
+import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.local.LocalClient;
@@ -18,6 +19,7 @@ final class EmbeddedAtLeastOnce implements OutputTransaction {
     private final String group;
     private final BufferedOutputs buffered;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
 
     EmbeddedAtLeastOnce(LocalClient client, String group) {
         this.client = client;
@@ -36,6 +38,11 @@ final class EmbeddedAtLeastOnce implements OutputTransaction {
     }
 
     @Override
+    public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+        metadata.putAll(ofOffsets);
+    }
+
+    @Override
     public long bufferedBytes() {
         return buffered.bytes();
     }
@@ -48,16 +55,17 @@ final class EmbeddedAtLeastOnce implements OutputTransaction {
     @Override
     public PendingCommit beginCommit(Runnable onCompletion) {
         BufferedOutputs.Finished finished = buffered.finish();
-        Map<TopicPartition, Long> next = Map.copyOf(offsets);
+        Map<TopicPartition, Committed> next = Committed.of(offsets, metadata);
         CompletableFuture<long[]> appended = finished.batches().isEmpty()
                 ? CompletableFuture.completedFuture(new long[0])
                 : client.appendAll(finished.batches());
         CompletableFuture<long[]> result = next.isEmpty()
                 ? appended
                 : appended.thenCompose(
-                        baseOffsets -> client.groupOffsets().commit(group, next).thenApply(committed -> baseOffsets));
+                        baseOffsets -> client.groupOffsets().commitWithMetadata(group, next).thenApply(committed -> baseOffsets));
         buffered.switchBuffers();
         offsets.clear();
+        metadata.clear();
         result.whenComplete((baseOffsets, failure) -> onCompletion.run());
         return new PendingCommit() {
             @Override
@@ -76,6 +84,7 @@ final class EmbeddedAtLeastOnce implements OutputTransaction {
     public void abort() {
         buffered.clear();
         offsets.clear();
+        metadata.clear();
     }
 
     @Override

@@ -27,6 +27,7 @@ final class EmbeddedTransaction implements OutputTransaction {
     private final String group;
     private final BufferedOutputs buffered;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
     private final LocalTransactionalProducer producer;
 
     EmbeddedTransaction(LocalClient client, String group, String transactionalId) {
@@ -43,6 +44,11 @@ final class EmbeddedTransaction implements OutputTransaction {
     @Override
     public void offsets(Map<TopicPartition, Long> nextOffsets) {
         offsets.putAll(nextOffsets);
+    }
+
+    @Override
+    public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+        metadata.putAll(ofOffsets);
     }
 
     @Override
@@ -63,11 +69,12 @@ final class EmbeddedTransaction implements OutputTransaction {
             producer.append(part.topic(), part.partition(), part.batches());
         }
         if (!offsets.isEmpty()) {
-            producer.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets);
+            producer.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);
         }
         CompletableFuture<long[]> result = producer.commit();
         buffered.switchBuffers();
         offsets.clear();
+        metadata.clear();
         result.whenComplete((baseOffsets, failure) -> onCompletion.run());
         return new PendingCommit() {
             @Override
@@ -87,6 +94,7 @@ final class EmbeddedTransaction implements OutputTransaction {
         producer.abort();
         buffered.clear();
         offsets.clear();
+        metadata.clear();
     }
 
     @Override

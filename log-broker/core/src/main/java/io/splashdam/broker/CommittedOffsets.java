@@ -39,7 +39,7 @@ final class CommittedOffsets implements GroupOffsets {
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Long>> committed(String group) {
+    public CompletableFuture<Map<TopicPartition, Committed>> committedWithMetadata(String group) {
         return retryWhileLoading(
                         () -> groups.fetchOffsets(FetchOffsetsRequest.of(group, null)), FetchOffsetsResponse::error)
                 .thenApply(response -> offsetsOf(group, response));
@@ -56,25 +56,25 @@ final class CommittedOffsets implements GroupOffsets {
                 .toCompletableFuture();
     }
 
-    private Map<TopicPartition, Long> offsetsOf(String group, FetchOffsetsResponse response) {
+    private Map<TopicPartition, Committed> offsetsOf(String group, FetchOffsetsResponse response) {
 
         if (!response.error().isNone()) {
             throw new LocalException(response.error(), "The offsets of group '" + group + "' could not be read.");
         }
-        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, Committed> offsets = new HashMap<>();
         response.offsets().forEach(each -> {
             if (each.offset() >= 0) {
-                offsets.put(new TopicPartition(each.topic(), each.partition()), each.offset());
+                offsets.put(new TopicPartition(each.topic(), each.partition()), new Committed(each.offset(), each.metadata()));
             }
         });
         return offsets;
     }
 
     @Override
-    public CompletableFuture<Void> commit(String group, Map<TopicPartition, Long> offsets) {
+    public CompletableFuture<Void> commitWithMetadata(String group, Map<TopicPartition, Committed> offsets) {
         List<PartitionCommit> commits = new ArrayList<>(offsets.size());
-        offsets.forEach((partition, offset) -> commits.add(new PartitionCommit(
-                partition.topic(), topic(partition.topic()).id(), partition.partition(), offset, -1, null)));
+        offsets.forEach((partition, next) -> commits.add(new PartitionCommit(
+                partition.topic(), topic(partition.topic()).id(), partition.partition(), next.offset(), -1, next.metadata())));
         CommitRequest request = new CommitRequest(group, -1, "", null, CommitRequest.BROKER_RETENTION, commits);
         return retryWhileLoading(() -> groups.commitOffsets(request), CommittedOffsets::firstError)
                 .thenAccept(response -> throwFirstError(group, response));

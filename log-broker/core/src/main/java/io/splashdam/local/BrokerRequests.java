@@ -41,8 +41,8 @@ public interface BrokerRequests {
     CompletableFuture<Integer> findCoordinator(int brokerId, String group);
 
     /** Completes with the committed offsets of a group. */
-    CompletableFuture<Map<TopicPartition, Long>> fetchOffsets(int brokerId, String group);
+    CompletableFuture<Map<TopicPartition, GroupOffsets.Committed>> fetchOffsets(int brokerId, String group);
 
     /** Commits offsets for a group without members. */
-    CompletableFuture<Void> commitOffsets(int brokerId, String group, Map<TopicPartition, Long> offsets);
+    CompletableFuture<Void> commitOffsets(int brokerId, String group, Map<TopicPartition, GroupOffsets.Committed> offsets);
 }

@@ -136,13 +136,13 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Long>> committed(String group) {
+    public CompletableFuture<Map<TopicPartition, Committed>> committedWithMetadata(String group) {
         return atCoordinator(group, deadlineMs(), coordinator -> requests.fetchOffsets(coordinator, group));
     }
 
     @Override
-    public CompletableFuture<Void> commit(String group, Map<TopicPartition, Long> offsets) {
-        Map<TopicPartition, Long> copy = Map.copyOf(offsets);
+    public CompletableFuture<Void> commitWithMetadata(String group, Map<TopicPartition, Committed> offsets) {
+        Map<TopicPartition, Committed> copy = Map.copyOf(offsets);
         copy.keySet().forEach(this::topicOf);
         long deadlineMs = deadlineMs();
         // A commit waits for the previous one, whose retry would otherwise overwrite it.

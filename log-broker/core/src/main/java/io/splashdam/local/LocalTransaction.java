@@ -51,7 +51,7 @@ final class LocalTransaction implements AtomicWrite, AtomicGroupCallback {
     private final EmbeddedProducer producer;
     private final long startMs;
     private final Map<Partition, List<Appended>> appends = new LinkedHashMap<>();
-    private final Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+    private final Map<TopicPartition, GroupOffsets.Committed> offsets = new LinkedHashMap<>();
     private final CompletableFuture<long[]> future = new CompletableFuture<>();
     private @Nullable LocalGroupMember member;
     private int appendCount;
@@ -86,7 +86,7 @@ final class LocalTransaction implements AtomicWrite, AtomicGroupCallback {
         appends.computeIfAbsent(to, partition -> new ArrayList<>(1)).add(new Appended(appendCount++, batches));
     }
 
-    void offsets(LocalGroupMember of, Map<TopicPartition, Long> nextOffsets) {
+    void offsets(LocalGroupMember of, Map<TopicPartition, GroupOffsets.Committed> nextOffsets) {
         LocalGroupMember before = member;
         if (before != null && !before.group().equals(of.group())) {
             throw new IllegalArgumentException(
@@ -180,8 +180,8 @@ final class LocalTransaction implements AtomicWrite, AtomicGroupCallback {
 
     private void commitWithOffsets(LocalGroupMember of) {
         List<PartitionCommit> commits = new ArrayList<>(offsets.size());
-        offsets.forEach((partition, offset) -> commits.add(new PartitionCommit(
-                partition.topic(), topicId(partition.topic()), partition.partition(), offset, -1, null)));
+        offsets.forEach((partition, next) -> commits.add(new PartitionCommit(
+                partition.topic(), topicId(partition.topic()), partition.partition(), next.offset(), -1, next.metadata())));
         CommitRequest request = new CommitRequest(
                 of.group(), of.generation(), of.memberId(), null, CommitRequest.BROKER_RETENTION, commits);
         broker.commitOffsets(request, new TransactionWrite.Atomic(producer.producerId(), producer.epoch(), this))

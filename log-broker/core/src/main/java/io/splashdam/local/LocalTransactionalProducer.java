@@ -173,7 +173,13 @@ public final class LocalTransactionalProducer implements AutoCloseable {
      * @param nextOffsets the offset of the next record to read, by partition
      */
     public void sendOffsets(LocalGroupMember member, Map<TopicPartition, Long> nextOffsets) {
-        requireOpen().offsets(member, nextOffsets);
+        sendOffsets(member, nextOffsets, Map.of());
+    }
+
+    /** Commits offsets like {@link #sendOffsets(LocalGroupMember, Map)}, with metadata for some or all of them. */
+    public void sendOffsets(
+            LocalGroupMember member, Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> metadata) {
+        requireOpen().offsets(member, GroupOffsets.Committed.of(nextOffsets, metadata));
     }
 
     /** Returns the size of the open transaction in bytes, or 0 if there is none. */

@@ -1,5 +1,7 @@
 package io.splashdam.peer;
 
+import java.util.Objects;
+import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.local.BrokerRequests;
@@ -185,7 +187,7 @@ final class ClientRequests implements BrokerRequests {
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, Long>> fetchOffsets(int brokerId, String group) {
+    public CompletableFuture<Map<TopicPartition, Committed>> fetchOffsets(int brokerId, String group) {
         return peers.send(
                 brokerId,
                 new OffsetFetchRequestData().setGroupId(group).setTopics(null),
@@ -193,27 +195,27 @@ final class ClientRequests implements BrokerRequests {
                 response -> {
                     var result = (OffsetFetchResponseData) response;
                     check(result.errorCode(), "read the offsets of group '" + group + "'");
-                    Map<TopicPartition, Long> offsets = new HashMap<>();
+                    Map<TopicPartition, Committed> offsets = new HashMap<>();
                     for (var topic : result.topics()) {
                         for (var each : topic.partitions()) {
                             offsets.put(
-                                    new TopicPartition(topic.name(), each.partitionIndex()), each.committedOffset());
+                                    new TopicPartition(topic.name(), each.partitionIndex()), new Committed(each.committedOffset(), Objects.requireNonNullElse(each.metadata(), "")));
                         }
                     }
-                    offsets.values().removeIf(offset -> offset < 0);
+                    offsets.values().removeIf(committed -> committed.offset() < 0);
                     return offsets;
                 });
     }
 
     @Override
-    public CompletableFuture<Void> commitOffsets(int brokerId, String group, Map<TopicPartition, Long> offsets) {
+    public CompletableFuture<Void> commitOffsets(int brokerId, String group, Map<TopicPartition, Committed> offsets) {
         Map<String, OffsetCommitRequestTopic> topics = new HashMap<>();
-        offsets.forEach((partition, offset) -> topics.computeIfAbsent(
+        offsets.forEach((partition, next) -> topics.computeIfAbsent(
                         partition.topic(), name -> new OffsetCommitRequestTopic().setName(name))
                 .partitions()
                 .add(new OffsetCommitRequestPartition()
                         .setPartitionIndex(partition.partition())
-                        .setCommittedOffset(offset)));
+                        .setCommittedOffset(next.offset()).setCommittedMetadata(next.metadata())));
         var request = new OffsetCommitRequestData().setGroupId(group).setTopics(List.copyOf(topics.values()));
         return peers.send(brokerId, request, OFFSET_COMMIT_VERSION).thenAccept(response -> {
             for (var topic : ((OffsetCommitResponseData) response).topics()) {
