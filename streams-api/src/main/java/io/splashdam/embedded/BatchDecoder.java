@@ -32,6 +32,7 @@ final class BatchDecoder {
     private int at;
     private long position;
     private long endPosition;
+    private boolean hasMoved;
 
     /**
      * Creates a decoder.
@@ -54,8 +55,11 @@ final class BatchDecoder {
         this.endPosition = endPosition;
     }
 
-    TopicPartition partition() {
-        return partition;
+    /** Discards the batches and continues at an offset, which the next result reports. */
+    void seek(long offset) {
+        setBatches(EMPTY, offset);
+        position = offset;
+        hasMoved = true;
     }
 
     boolean isEmpty() {
@@ -68,9 +72,10 @@ final class BatchDecoder {
      */
     @Nullable
     SourceBatch next() {
-        if (isEmpty() && position >= endPosition) {
+        if (isEmpty() && position >= endPosition && !hasMoved) {
             return null;
         }
+        hasMoved = false;
         int from = at;
         RecordBatch records = out.begin(partition, position);
         while (!isEmpty() && !records.isFull()) {

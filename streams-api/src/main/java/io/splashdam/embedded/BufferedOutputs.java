@@ -1,5 +1,6 @@
 package io.splashdam.embedded;
 
+import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.StartFailure;
@@ -7,20 +8,19 @@ import io.splashdam.engine.task.Outputs;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.TopicBatches;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the records of a commit, encoded as batches for each partition. There are two sets of buffers, so that
  * records of the next commit can be collected while a commit is in progress. Owned by a stream thread.
  */
 final class BufferedOutputs implements Outputs {
-    /** Kafka's default of {@code max.message.bytes}. */
-    private static final int DEFAULT_MAX_MESSAGE_BYTES = 1_048_588;
-
     private final LocalClient client;
     private final Map<String, BufferedTopic> topics = new LinkedHashMap<>();
     private long bytes;
@@ -32,19 +32,12 @@ final class BufferedOutputs implements Outputs {
     @Override
     public TopicOutput topic(String topic) {
         return topics.computeIfAbsent(topic, name -> {
-            int partitions = client.partitionCount(name);
-            if (partitions < 0) {
+            if (client.partitionCount(name) < 0) {
                 throw new StartFailure("The topology writes to topic " + name
                         + ", which does not exist. Create the topic before you start the application");
             }
-            return new BufferedTopic(name, partitions, maxRecordBytes(name), client.isCompacted(name));
+            return new BufferedTopic(name);
         });
-    }
-
-    private int maxRecordBytes(String topic) {
-        TopicImage image = client.cluster().topic(topic);
-        String configured = image == null ? null : image.configs().get("max.message.bytes");
-        return configured == null ? DEFAULT_MAX_MESSAGE_BYTES : Integer.parseInt(configured);
     }
 
     long bytes() {
@@ -95,39 +88,49 @@ final class BufferedOutputs implements Outputs {
 
     private final class BufferedTopic implements TopicOutput {
         private final String name;
-        private final int maxRecordBytes;
-        private final boolean requiresKeys;
-        private PartitionOutput[] partitions;
-        private PartitionOutput[] finished;
+        private @Nullable ClusterImage image;
+        private int partitionCount;
+        private int maxRecordBytes;
+        private boolean requiresKeys;
+        private PartitionOutput[] partitions = {};
+        private PartitionOutput[] finished = {};
 
-        BufferedTopic(String name, int partitionCount, int maxRecordBytes, boolean requiresKeys) {
-            this.maxRecordBytes = maxRecordBytes;
-            this.requiresKeys = requiresKeys;
+        BufferedTopic(String name) {
             this.name = name;
-            this.partitions = outputs(partitionCount);
-            this.finished = new PartitionOutput[0];
+            followTopic();
         }
 
-        private static PartitionOutput[] outputs(int count) {
-            PartitionOutput[] outputs = new PartitionOutput[count];
-            for (int i = 0; i < count; i++) {
-                outputs[i] = new PartitionOutput();
+        /** Applies changes of the topic. If it has been deleted, the commit fails. */
+        // Each change of the metadata creates a new image.
+        @SuppressWarnings("ReferenceEquality")
+        private void followTopic() {
+            ClusterImage latest = client.cluster();
+            if (latest != image) {
+                image = latest;
+                TopicImage topic = latest.topic(name);
+                if (topic != null) {
+                    partitionCount = topic.partitions();
+                    maxRecordBytes = client.maxMessageBytes(name);
+                    requiresKeys = client.isCompacted(name);
+                }
             }
-            return outputs;
         }
 
         @Override
         public int partitionCount() {
-            return partitions.length;
+            followTopic();
+            return partitionCount;
         }
 
         @Override
         public int maxRecordBytes() {
+            followTopic();
             return maxRecordBytes;
         }
 
         @Override
         public boolean requiresKeys() {
+            followTopic();
             return requiresKeys;
         }
 
@@ -142,10 +145,21 @@ final class BufferedOutputs implements Outputs {
                 int valueAt,
                 int valueLength,
                 List<Header> headers) {
+            if (partition >= partitions.length) {
+                addOutputs(partition + 1);
+            }
             PartitionOutput output = partitions[partition];
             long before = output.bytes();
             output.append(timestampMs, key, keyAt, keyLength, value, valueAt, valueLength, headers);
             bytes += output.bytes() - before;
+        }
+
+        private void addOutputs(int count) {
+            int before = partitions.length;
+            partitions = Arrays.copyOf(partitions, count);
+            for (int i = before; i < count; i++) {
+                partitions[i] = new PartitionOutput();
+            }
         }
 
         void finish(Finished into) {
@@ -158,7 +172,7 @@ final class BufferedOutputs implements Outputs {
         }
 
         void switchBuffers() {
-            PartitionOutput[] next = finished.length == 0 ? outputs(partitions.length) : finished;
+            PartitionOutput[] next = finished;
             finished = partitions;
             partitions = next;
             clear();

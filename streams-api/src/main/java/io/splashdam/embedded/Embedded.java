@@ -1,21 +1,24 @@
 package io.splashdam.embedded;
 
-import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.access.HttpUsers;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.engine.runtime.OutOfRangePolicy;
 import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.local.LocalClient;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +40,10 @@ import java.util.stream.Collectors;
 public final class Embedded implements LogClient {
     private static final long IDLE_COMMIT_INTERVAL_MS = 0;
 
+    /** The settings of Kafka's clients that change records or their partitions, with any prefix. */
+    private static final Pattern CLIENT_PLUG_INS = Pattern.compile(
+            "((main\\.|restore\\.|global\\.)?consumer\\.|producer\\.)?(interceptor\\.classes|partitioner\\.class)");
+
     private final LocalClient client;
 
     private Embedded(LocalClient client) {
@@ -52,7 +59,8 @@ public final class Embedded implements LogClient {
     /**
      * Returns the connection of an application to this broker.
      *
-     * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node ignores them.
+     * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node ignores them,
+     *     but refuses interceptors and partitioners.
      *     The security settings of the node apply unless they are replaced here.
      * @throws StartFailure if the broker belongs to a cluster, and {@code kafka-clients} is not on the class path
      */
@@ -67,7 +75,7 @@ public final class Embedded implements LogClient {
 
     private static LogClient on(LocalClient client, Map<String, ?> clientConfig) {
         if (!client.cluster().isCluster()) {
-            return new Embedded(client);
+            return new Embedded(client).withSettings(clientConfig);
         }
         try {
             Class.forName("org.apache.kafka.clients.consumer.CloseOptions");
@@ -78,6 +86,20 @@ public final class Embedded implements LogClient {
         Map<String, Object> settings = new HashMap<>(client.clientSettings());
         settings.putAll(clientConfig);
         return KafkaCluster.inNode(client.cluster().nodeId(), client::readersOf, client.bootstrapServers(), settings);
+    }
+
+    @Override
+    public LogClient withSettings(Map<String, ?> settings) {
+        settings.forEach((key, value) -> {
+            if (CLIENT_PLUG_INS.matcher(key).matches()
+                    && !value.toString().isBlank()
+                    && !List.of().equals(value)) {
+                throw new StartFailure(key + "=" + value + " would have no effect, because an application in the"
+                        + " process of a single broker uses no Kafka clients. Remove the setting, or connect to the"
+                        + " broker's listener with KafkaCluster.at or KafkaStreams");
+            }
+        });
+        return this;
     }
 
     @Override
@@ -116,7 +138,7 @@ public final class Embedded implements LogClient {
 
     @Override
     public RecordSource source(ProcessingGuarantee guarantee) {
-        return new EmbeddedSource(client);
+        return new EmbeddedSource(client, OutOfRangePolicy.skippingDeleted(this));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.splashdam.embedded;
 
-import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.local.LocalClient;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,8 +61,8 @@ final class EmbeddedAtLeastOnce implements OutputTransaction {
                 : client.appendAll(finished.batches());
         CompletableFuture<long[]> result = next.isEmpty()
                 ? appended
-                : appended.thenCompose(
-                        baseOffsets -> client.groupOffsets().commitWithMetadata(group, next).thenApply(committed -> baseOffsets));
+                : appended.thenCompose(baseOffsets ->
+                        client.groupOffsets().commitWithMetadata(group, next).thenApply(committed -> baseOffsets));
         buffered.switchBuffers();
         offsets.clear();
         metadata.clear();

@@ -1,16 +1,20 @@
 package io.splashdam.embedded;
 
+import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
+import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.OutOfRangePolicy;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalException;
 import io.splashdam.local.LocalReader;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,38 +24,113 @@ import org.slf4j.LoggerFactory;
  */
 final class EmbeddedSource implements RecordSource {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedSource.class);
-    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+    private static final UUID UNKNOWN_ID = new UUID(0, 0);
 
     /** The maximum number of bytes that are read from a partition at a time. */
     private static final int READ_BYTES = 1 << 20;
 
     private final LocalClient client;
+    private final List<Input> inputs = new ArrayList<>();
+
+    /** The readers of the inputs whose partitions exist. */
     private final List<LocalReader> readers = new ArrayList<>();
-    private final List<BatchDecoder> decoders = new ArrayList<>();
+
+    private OutOfRangePolicy outOfRange;
+    private ClusterImage image;
     private Set<TopicPartition> paused = Set.of();
     private int current;
     private volatile @Nullable LocalReader first;
 
-    EmbeddedSource(LocalClient client) {
+    /** An assigned partition. */
+    private static final class Input {
+        final TopicPartition partition;
+        final BatchDecoder decoder;
+        UUID topicId;
+        LocalReader reader;
+        boolean isDeleted;
+
+        Input(TopicPartition partition, UUID topicId, LocalReader reader) {
+            this.partition = partition;
+            this.topicId = topicId;
+            this.reader = reader;
+            this.decoder = new BatchDecoder(partition, reader.position());
+        }
+    }
+
+    EmbeddedSource(LocalClient client, OutOfRangePolicy outOfRange) {
         this.client = client;
+        this.outOfRange = outOfRange;
+        this.image = client.cluster();
+    }
+
+    @Override
+    public void setOutOfRangePolicy(OutOfRangePolicy policy) {
+        outOfRange = policy;
     }
 
     @Override
     public void assign(TopicPartition partition, long offset) {
+        TopicImage topic = client.cluster().topic(partition.topic());
         LocalReader reader = client.reader(partition.topic(), partition.partition(), offset);
+        Input input = new Input(partition, topic == null ? UNKNOWN_ID : topic.id(), reader);
+        inputs.add(input);
         readers.add(reader);
-        decoders.add(new BatchDecoder(partition, offset));
         first = readers.get(0);
+        // A reader would wait for the log to grow up to its position.
+        if (offset > client.highWatermark(partition.topic(), partition.partition())
+                || offset < client.beginningOffset(partition.topic(), partition.partition())) {
+            reset(input);
+        }
     }
 
     @Override
     public @Nullable SourceBatch poll(long timeoutMs) {
+        followTopics();
         SourceBatch batch = next();
-        if (batch == null && timeoutMs > 0 && !readers.isEmpty()) {
+        if (batch == null && timeoutMs > 0 && !inputs.isEmpty()) {
             LocalReader.awaitAny(readers, timeoutMs);
             batch = next();
         }
         return batch;
+    }
+
+    /** Stops reading topics that have been deleted, and continues with those that have been created again. */
+    // Each change of the metadata creates a new image.
+    @SuppressWarnings("ReferenceEquality")
+    private void followTopics() {
+        ClusterImage latest = client.cluster();
+        if (latest == image) {
+            return;
+        }
+        image = latest;
+        readers.clear();
+        for (Input input : inputs) {
+            TopicImage topic = latest.topic(input.partition.topic());
+            input.isDeleted = topic == null || input.partition.partition() >= topic.partitions();
+            if (topic != null && !input.isDeleted) {
+                if (!topic.id().equals(input.topicId)) {
+                    reopen(input, topic);
+                }
+                readers.add(input.reader);
+            }
+        }
+        first = readers.isEmpty() ? null : readers.get(0);
+    }
+
+    private void reopen(Input input, TopicImage topic) {
+        input.reader.close();
+        input.reader = client.reader(topic.name(), input.partition.partition(), input.reader.position());
+        input.reader.setPaused(paused.contains(input.partition));
+        input.topicId = topic.id();
+        reset(input);
+    }
+
+    private void reset(Input input) {
+        long position = input.reader.position();
+        long next = outOfRange.continueAt(input.partition, position, OptionalLong.empty());
+        log.warn("{}: offset {} is out of range. Reading continues at {}", input.partition, position, next);
+        input.reader.seek(next);
+        input.decoder.seek(next);
     }
 
     /**
@@ -59,49 +138,45 @@ final class EmbeddedSource implements RecordSource {
      * continues with the next partition that has records.
      */
     private @Nullable SourceBatch next() {
-        for (int tried = 0; tried <= readers.size() && !readers.isEmpty(); tried++) {
-            BatchDecoder decoder = decoders.get(current);
-            LocalReader reader = readers.get(current);
-            if (decoder.isEmpty() && tried > 0) {
-                if (!reader.isPaused() && !reader.isAtEnd()) {
-                    decoder.setBatches(read(reader), reader.position());
+        for (int tried = 0; tried <= inputs.size() && !inputs.isEmpty(); tried++) {
+            Input input = inputs.get(current);
+            if (!input.reader.isPaused() && !input.isDeleted) {
+                if (input.decoder.isEmpty() && tried > 0 && !input.reader.isAtEnd()) {
+                    read(input);
+                }
+                SourceBatch batch = input.decoder.next();
+                if (batch != null) {
+                    return batch;
                 }
             }
-            SourceBatch batch = reader.isPaused() ? null : decoder.next();
-            if (batch != null) {
-                return batch;
-            }
-            current = (current + 1) % readers.size();
+            current = (current + 1) % inputs.size();
         }
         return null;
     }
 
-    /** Reads from a partition. If the records at the position have been deleted, continues at the log start offset. */
-    private ByteBuffer read(LocalReader reader) {
+    private void read(Input input) {
         try {
-            return reader.poll(READ_BYTES, 0);
+            input.decoder.setBatches(input.reader.poll(READ_BYTES, 0), input.reader.position());
         } catch (LocalException e) {
-            long beginning = client.beginningOffset(reader.topic(), reader.partition());
-            if (e.error() != ErrorCode.OFFSET_OUT_OF_RANGE || reader.position() >= beginning) {
+            if (e.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
+                reset(input);
+            } else if (e.error() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || !isReplaced(input)) {
                 throw e;
             }
-            log.warn(
-                    "{}-{}: offset {} has been deleted before it was read. Reading continues at the log start offset"
-                            + " {}",
-                    reader.topic(),
-                    reader.partition(),
-                    reader.position(),
-                    beginning);
-            reader.seek(beginning);
-            return EMPTY;
         }
+    }
+
+    /** Returns true if the topic has been deleted since the poll began, which the next poll handles. */
+    private boolean isReplaced(Input input) {
+        TopicImage topic = client.cluster().topic(input.partition.topic());
+        return topic == null || !topic.id().equals(input.topicId);
     }
 
     @Override
     public boolean isReadToEnd(TopicPartition partition) {
-        for (int i = 0; i < readers.size(); i++) {
-            if (decoders.get(i).partition().equals(partition)) {
-                return decoders.get(i).isEmpty() && readers.get(i).isAtEnd();
+        for (Input input : inputs) {
+            if (input.partition.equals(partition)) {
+                return input.isDeleted || input.decoder.isEmpty() && input.reader.isAtEnd();
             }
         }
         // The partition is not assigned.
@@ -112,8 +187,7 @@ final class EmbeddedSource implements RecordSource {
     public void pause(Set<TopicPartition> partitions) {
         if (!paused.equals(partitions)) {
             paused = partitions;
-            readers.forEach(reader ->
-                    reader.setPaused(partitions.contains(new TopicPartition(reader.topic(), reader.partition()))));
+            inputs.forEach(input -> input.reader.setPaused(partitions.contains(input.partition)));
         }
     }
 
@@ -127,8 +201,8 @@ final class EmbeddedSource implements RecordSource {
 
     @Override
     public void close() {
-        readers.forEach(LocalReader::close);
+        inputs.forEach(input -> input.reader.close());
+        inputs.clear();
         readers.clear();
-        decoders.clear();
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param isKeepingWindows true to keep open windows open in this case
  * @param print format in which the topology is printed instead of run: {@code text}, {@code mermaid} or {@code svg}
  * @param settings settings of the application by their names in {@code StreamsConfig}
- * @param clientSettings settings of Kafka's clients
+ * @param clientSettings those of the settings that are only for Kafka's clients, which connectors use too
  * @param connectors definitions of connectors: the lines of the file that begin with {@code source.} or {@code sink.}
  */
 record RunOptions(
@@ -82,9 +82,7 @@ record RunOptions(
         if (listen != null && embedded == null) {
             throw usage("--listen requires --embedded");
         }
-        Map<String, String> settings = new LinkedHashMap<>();
-        Map<String, String> clientSettings = new LinkedHashMap<>();
-        ofFile.forEach((key, value) -> (isClients(key) ? clientSettings : settings).put(key, value));
+        Map<String, String> settings = new LinkedHashMap<>(ofFile);
         for (String setting : command.settings) {
             int equals = setting.indexOf('=');
             if (equals < 1) {
@@ -95,12 +93,14 @@ record RunOptions(
             if (PipelineFile.isConnectors(key)) {
                 connectors.put(key, value);
             } else {
-                (isClients(key) ? clientSettings : settings).put(key, value);
+                settings.put(key, value);
             }
         }
         if (command.isKeepingWindows && !command.isEnding) {
             throw usage("--keep-windows requires --exit-at-end");
         }
+        Map<String, String> clientSettings = new LinkedHashMap<>(settings);
+        clientSettings.keySet().removeIf(key -> !isClients(key));
         if (embedded != null && !clientSettings.isEmpty()) {
             throw usage("--set " + clientSettings.keySet().iterator().next()
                     + ": is a setting of Kafka's clients, which requires --bootstrap");

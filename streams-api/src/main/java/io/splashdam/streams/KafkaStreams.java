@@ -206,9 +206,7 @@ public class KafkaStreams implements AutoCloseable {
         Artifact.checkClassPath();
         // Kafka Streams reports invalid settings before the start.
         GroupSettingsParser.parse(config, topology.snapshot());
-        Map<String, Object> settings = new HashMap<>(config.given());
-        settings.keySet().removeIf(key -> !KafkaCluster.isSetting(key));
-        Object bootstrap = settings.remove(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
+        Object bootstrap = config.given().get(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
         if (bootstrap == null) {
             throw new ConfigException("bootstrap.servers is missing: expected host:port of a broker");
         }
@@ -223,7 +221,7 @@ public class KafkaStreams implements AutoCloseable {
         clients = new KafkaClients(
                 clientSupplier != null ? clientSupplier : configuredSupplier(config.given()), context.ids());
         metrics = context.metrics();
-        app = new StreamsApp(topology, config, KafkaCluster.at(servers, settings, clients), context);
+        app = new StreamsApp(topology, config, KafkaCluster.at(servers, Map.of(), clients), context);
         topologyMetadata = new StoreSources(app.topology());
         InstanceMetrics.add(
                 context, app, topology.describe().toString(), this::state, app::aliveThreads, app::failedThreads);

@@ -117,7 +117,7 @@ public final class StreamsApp implements AutoCloseable {
         this.context = context;
         this.topology = TableFormats.apply(topology, config.given());
         this.config = config;
-        this.logClient = logClient;
+        this.logClient = logClient.withSettings(config.given());
         this.server = config.applicationServer();
     }
 
@@ -501,13 +501,14 @@ public final class StreamsApp implements AutoCloseable {
      * timeout, or if the application has ended.
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        ProcessorTopology resolved;
+        AppThreads running;
         synchronized (this) {
             if (isPreparing && !await(State.RUNNING, timeout)) {
                 return false;
             }
-            resolved = started().topology();
+            running = started();
         }
+        ProcessorTopology resolved = running.checkTopics();
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         boolean isCaughtUp = awaitCommitted(resolved.sourceTopics(), deadlineNs);
         Set<String> between = topicsBetween(resolved);

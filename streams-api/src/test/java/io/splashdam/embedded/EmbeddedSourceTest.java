@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.local.LocalClient;
 import io.splashdam.record.BatchBuilder;
@@ -24,7 +26,7 @@ class EmbeddedSourceTest {
     @Test
     void passesOverWhatHasBeenDeletedBeforeItWasRead() {
         try (Splashdam splashdam = Splashdam.open(temp);
-                EmbeddedSource source = new EmbeddedSource(splashdam.client())) {
+                RecordSource source = Embedded.on(splashdam).source(ProcessingGuarantee.EXACTLY_ONCE)) {
             LocalClient client = splashdam.client();
             client.createTopicIfAbsent("in", 1, Map.of());
             source.assign(new TopicPartition("in", 0), 0);

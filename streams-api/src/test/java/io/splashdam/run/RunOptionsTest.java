@@ -31,7 +31,10 @@ class RunOptionsTest {
                 "producer.linger.ms=5",
                 "--set=security.protocol=SSL");
         assertThat(options.classpath()).isEqualTo(List.of(Path.of("a.jar"), Path.of("b.jar")));
-        assertThat(options.settings()).isEqualTo(Map.of("state.dir", "s", "application.id", "Pages"));
+        assertThat(options.settings())
+                .containsOnlyKeys("state.dir", "application.id", "producer.linger.ms", "security.protocol")
+                .containsEntry("state.dir", "s")
+                .containsEntry("application.id", "Pages");
         assertThat(options.clientSettings()).isEqualTo(Map.of("producer.linger.ms", "5", "security.protocol", "SSL"));
     }
 

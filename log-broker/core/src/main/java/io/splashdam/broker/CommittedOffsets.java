@@ -64,7 +64,9 @@ final class CommittedOffsets implements GroupOffsets {
         Map<TopicPartition, Committed> offsets = new HashMap<>();
         response.offsets().forEach(each -> {
             if (each.offset() >= 0) {
-                offsets.put(new TopicPartition(each.topic(), each.partition()), new Committed(each.offset(), each.metadata()));
+                offsets.put(
+                        new TopicPartition(each.topic(), each.partition()),
+                        new Committed(each.offset(), each.metadata()));
             }
         });
         return offsets;
@@ -74,7 +76,12 @@ final class CommittedOffsets implements GroupOffsets {
     public CompletableFuture<Void> commitWithMetadata(String group, Map<TopicPartition, Committed> offsets) {
         List<PartitionCommit> commits = new ArrayList<>(offsets.size());
         offsets.forEach((partition, next) -> commits.add(new PartitionCommit(
-                partition.topic(), topic(partition.topic()).id(), partition.partition(), next.offset(), -1, next.metadata())));
+                partition.topic(),
+                topic(partition.topic()).id(),
+                partition.partition(),
+                next.offset(),
+                -1,
+                next.metadata())));
         CommitRequest request = new CommitRequest(group, -1, "", null, CommitRequest.BROKER_RETENTION, commits);
         return retryWhileLoading(() -> groups.commitOffsets(request), CommittedOffsets::firstError)
                 .thenAccept(response -> throwFirstError(group, response));

@@ -44,5 +44,6 @@ public interface BrokerRequests {
     CompletableFuture<Map<TopicPartition, GroupOffsets.Committed>> fetchOffsets(int brokerId, String group);
 
     /** Commits offsets for a group without members. */
-    CompletableFuture<Void> commitOffsets(int brokerId, String group, Map<TopicPartition, GroupOffsets.Committed> offsets);
+    CompletableFuture<Void> commitOffsets(
+            int brokerId, String group, Map<TopicPartition, GroupOffsets.Committed> offsets);
 }

@@ -1,7 +1,7 @@
 package io.splashdam.local;
 
-import java.util.HashMap;
 import io.splashdam.cluster.TopicPartition;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

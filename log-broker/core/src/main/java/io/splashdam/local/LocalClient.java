@@ -5,6 +5,7 @@ import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.config.TopicConfig;
 import io.splashdam.controller.Controller.Outcome;
 import io.splashdam.controller.Topics;
 import io.splashdam.controller.Topics.NewTopic;
@@ -271,6 +272,15 @@ public final class LocalClient {
     /** Returns the maximum size of a transaction in bytes ({@code uncommitted.max.bytes}). */
     public long maxTransactionBytes() {
         return transactional.maxBytes();
+    }
+
+    /** Returns the {@code max.message.bytes} that applies to a topic. This client does not enforce it. */
+    public int maxMessageBytes(String topic) {
+        if (cluster != null) {
+            String own = cluster.topicOf(new TopicPartition(topic, 0)).configs().get("max.message.bytes");
+            return own == null ? TopicConfig.defaults().maxMessageBytes() : Integer.parseInt(own);
+        }
+        return partition(topic, 0).log().config().maxMessageBytes();
     }
 
     /** Returns whether the topic is compacted, and therefore refuses records without a key. */

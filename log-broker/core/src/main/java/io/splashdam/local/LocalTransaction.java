@@ -181,7 +181,12 @@ final class LocalTransaction implements AtomicWrite, AtomicGroupCallback {
     private void commitWithOffsets(LocalGroupMember of) {
         List<PartitionCommit> commits = new ArrayList<>(offsets.size());
         offsets.forEach((partition, next) -> commits.add(new PartitionCommit(
-                partition.topic(), topicId(partition.topic()), partition.partition(), next.offset(), -1, next.metadata())));
+                partition.topic(),
+                topicId(partition.topic()),
+                partition.partition(),
+                next.offset(),
+                -1,
+                next.metadata())));
         CommitRequest request = new CommitRequest(
                 of.group(), of.generation(), of.memberId(), null, CommitRequest.BROKER_RETENTION, commits);
         broker.commitOffsets(request, new TransactionWrite.Atomic(producer.producerId(), producer.epoch(), this))

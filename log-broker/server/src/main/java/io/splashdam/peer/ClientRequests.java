@@ -1,11 +1,10 @@
 package io.splashdam.peer;
 
-import java.util.Objects;
-import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.local.BrokerRequests;
 import io.splashdam.local.FetchedBatches;
+import io.splashdam.local.GroupOffsets.Committed;
 import io.splashdam.local.LocalException;
 import io.splashdam.log.segment.AbortedTransaction;
 import io.splashdam.partition.IsolationLevel;
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -199,7 +199,9 @@ final class ClientRequests implements BrokerRequests {
                     for (var topic : result.topics()) {
                         for (var each : topic.partitions()) {
                             offsets.put(
-                                    new TopicPartition(topic.name(), each.partitionIndex()), new Committed(each.committedOffset(), Objects.requireNonNullElse(each.metadata(), "")));
+                                    new TopicPartition(topic.name(), each.partitionIndex()),
+                                    new Committed(
+                                            each.committedOffset(), Objects.requireNonNullElse(each.metadata(), "")));
                         }
                     }
                     offsets.values().removeIf(committed -> committed.offset() < 0);
@@ -215,7 +217,8 @@ final class ClientRequests implements BrokerRequests {
                 .partitions()
                 .add(new OffsetCommitRequestPartition()
                         .setPartitionIndex(partition.partition())
-                        .setCommittedOffset(next.offset()).setCommittedMetadata(next.metadata())));
+                        .setCommittedOffset(next.offset())
+                        .setCommittedMetadata(next.metadata())));
         var request = new OffsetCommitRequestData().setGroupId(group).setTopics(List.copyOf(topics.values()));
         return peers.send(brokerId, request, OFFSET_COMMIT_VERSION).thenAccept(response -> {
             for (var topic : ((OffsetCommitResponseData) response).topics()) {

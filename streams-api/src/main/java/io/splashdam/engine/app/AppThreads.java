@@ -76,7 +76,7 @@ public final class AppThreads {
     private final AtomicBoolean isCacheLimitLogged = new AtomicBoolean();
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable Members members;
-    private @Nullable TopicWatch topicWatch;
+    private volatile @Nullable TopicWatch topicWatch;
     private @Nullable StandbyUpdateListener standbyListener;
     private @Nullable Election election;
     private @Nullable StateDirectory directory;
@@ -132,8 +132,6 @@ public final class AppThreads {
                         topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
         TaskPlan ready = TaskPlan.of(topology, logClient::partitionCount, exchange());
         StartChecks.run(topology, config, logClient);
-        RepartitionTopics repartitions =
-                new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings());
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = new AppStores(
                 config,
@@ -150,26 +148,25 @@ public final class AppThreads {
         if (!topology.repartitions().isEmpty()) {
             opened.checkExchange(exchange());
         }
-        if (isInGroup) {
-            prepareMembers(opened, openStores);
-            return;
+        if (exchange() == Exchange.LOCAL) {
+            new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).expectNone();
         }
-        if (exchange() == Exchange.TOPIC) {
-            repartitions.create(ready);
-        } else {
-            repartitions.expectNone();
+        TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
+        topicWatch = watch;
+        if (isInGroup) {
+            prepareMembers(watch, opened, openStores);
+            return;
         }
         election = logClient.election(config.applicationId());
         shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
         for (ThreadShare share : shares) {
-            threads.add(thread(threads.size() + 1, ready, share, openStores));
+            threads.add(thread(threads.size() + 1, watch, share, openStores));
         }
-        taskPlan = ready;
+        usePlan(watch.plan());
     }
 
-    private void prepareMembers(StateDirectory opened, AppStores openStores) {
+    private void prepareMembers(TopicWatch watch, StateDirectory opened, AppStores openStores) {
         GroupSettings settings = GroupSettingsParser.parse(config, topology);
-        TopicWatch watch = new TopicWatch(topology, config, logClient, settings.topicCheckIntervalMs(), this::usePlan);
         Members sharing = new Members(
                 watch,
                 settings,
@@ -180,7 +177,6 @@ public final class AppThreads {
                 opened,
                 openStores,
                 server);
-        topicWatch = watch;
         members = sharing;
         usePlan(watch.plan());
         for (int number = 1; number <= config.threads(); number++) {
@@ -207,7 +203,8 @@ public final class AppThreads {
         return new GlobalStreamThread(
                 context.ids().globalThread(),
                 stores,
-                () -> logClient.source(config.guarantee()),
+                () -> logClient.globalSource(config.guarantee()),
+                () -> Objects.requireNonNull(topicWatch).globalPartitions(),
                 InstantSource.system(),
                 listener);
     }
@@ -221,10 +218,10 @@ public final class AppThreads {
         return chosen == null ? logClient.defaultExchange() : chosen;
     }
 
-    private StreamThread thread(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
+    private StreamThread thread(int number, TopicWatch watch, ThreadShare share, AppStores openStores) {
         return new StreamThread(
                 context.ids().streamThread(number),
-                () -> threadTasks(number, ready, share, openStores),
+                () -> threadTasks(number, watch, share, openStores),
                 config.commitIntervalMs(),
                 config.idleCommitIntervalMs(logClient),
                 context.clock(),
@@ -232,23 +229,25 @@ public final class AppThreads {
                 listener);
     }
 
-    private ThreadTasks threadTasks(int number, TaskPlan ready, ThreadShare share, AppStores openStores) {
+    private ThreadTasks threadTasks(int number, TopicWatch watch, ThreadShare share, AppStores openStores) {
+        TopicWatch.Plan plan = watch.plan();
         EngineConfig engineConfig = engineConfig(share.taskGroup(), shares.size());
         StandaloneTasks tasks = new StandaloneTasks(
-                new Engine(topology, ready, engineConfig, logClient, openStores),
+                new Engine(plan.topology(), plan.tasks(), engineConfig, logClient, openStores),
                 logClient.source(config.guarantee()),
-                share.group(),
+                share.groupIn(plan.tasks()),
                 share::has,
-                ThreadShare.workers(shares, share, config.threads()));
+                ThreadShare.workers(shares, share, config.threads()),
+                () -> watch.isOutdated(plan));
         if (election == null) {
             return tasks;
         }
         // Standby tasks read no input, so the layout needs no partitions.
-        GroupLayout layout = new GroupLayout(topology, ready, config.applicationId(), topic -> 0);
+        GroupLayout layout = new GroupLayout(plan.topology(), plan.tasks(), config.applicationId(), topic -> 0);
         StateUpdater stateUpdater = new StateUpdater(
                 config.applicationId() + "-restore-" + number,
-                topology,
-                ready,
+                plan.topology(),
+                plan.tasks(),
                 engineConfig,
                 logClient,
                 openStores,
@@ -442,6 +441,15 @@ public final class AppThreads {
 
     /** Returns the topology that the application runs. Thread-safe. */
     public ProcessorTopology topology() {
+        return topology;
+    }
+
+    /** Looks for new partitions and topics now, and returns the topology that reads them. Thread-safe. */
+    public ProcessorTopology checkTopics() {
+        TopicWatch watch = topicWatch;
+        if (watch != null) {
+            watch.check();
+        }
         return topology;
     }
 

@@ -47,8 +47,12 @@ public final class GroupSettingsParser {
                 parser.protocol(topology),
                 assignment,
                 parser.assignor(),
-                parser.tags(assignment.rackAwareAssignmentTags()),
-                parser.topicCheckIntervalMs());
+                parser.tags(assignment.rackAwareAssignmentTags()));
+    }
+
+    /** Returns the time between two checks of the source topics. */
+    static long topicCheckIntervalMs(AppConfig config) {
+        return new GroupSettingsParser(config).topicCheckIntervalMs();
     }
 
     private GroupProtocol protocol(ProcessorTopology topology) {

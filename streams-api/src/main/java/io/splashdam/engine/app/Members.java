@@ -104,7 +104,7 @@ final class Members {
                 layout,
                 config.stateFlushIntervalMs(),
                 InstantSource.system());
-        return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater, context::isOutdated);
+        return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater, () -> topics.isOutdated(plan));
     }
 
     private final class Context implements GroupMember.Context {
@@ -112,13 +112,6 @@ final class Members {
 
         Context(TopicWatch.Plan plan) {
             this.plan = plan;
-        }
-
-        // Each plan is a new object, and this is called for each batch.
-        @SuppressWarnings("ReferenceEquality")
-        boolean isOutdated() {
-            topics.throwIfInvalid();
-            return topics.plan() != plan;
         }
 
         @Override

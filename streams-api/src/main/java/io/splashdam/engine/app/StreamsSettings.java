@@ -198,7 +198,14 @@ public final class StreamsSettings {
                 : switch (text.toLowerCase(Locale.ROOT)) {
                     case "local" -> Exchange.LOCAL;
                     case "topic" -> Exchange.TOPIC;
-                    default -> throw new IllegalArgumentException("exchange=" + text + ": expected local or topic");
+                    default -> {
+                        if (!Artifact.IS_RELOCATED) {
+                            throw new IllegalArgumentException("exchange=" + text + ": expected local or topic");
+                        }
+                        // Kafka Streams does not have this setting, so the name may be the application's own.
+                        log.warn("exchange={} is neither local nor topic, and is left to the application", text);
+                        yield null;
+                    }
                 };
     }
 

@@ -4,7 +4,9 @@ import io.splashdam.engine.runtime.TaskPlan;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -67,6 +69,13 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
         int index = connected.indexOf(share);
         int spare = threads - all.size();
         return index < 0 ? 0 : (spare + connected.size() - 1 - index) / connected.size();
+    }
+
+    /** Returns the sub-topologies of this share as a later plan has them, whose patterns may match more topics. */
+    List<SubTopology> groupIn(TaskPlan later) {
+        Map<Integer, SubTopology> byId = new HashMap<>();
+        later.groups().forEach(parts -> parts.forEach(part -> byId.put(part.id(), part)));
+        return group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
     }
 
     Set<TaskId> tasksAmong(Set<TaskId> all) {

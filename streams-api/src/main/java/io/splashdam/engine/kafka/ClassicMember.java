@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of a group with Kafka's classic protocol. The leader assigns the tasks in a {@link Rebalance}.
  *
- * <p>The {@code group.instance.id} does not change when the application restarts with the same state directory. If it
+ * <p>The default {@code group.instance.id} does not change when the application restarts with the same state directory. If it
  * returns before the session expires, it gets its tasks back without a rebalance (KIP-345).
  *
  * <p>Owned by a stream thread, except {@link #wakeup}, which any thread may call.
@@ -36,6 +36,7 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
     /** A consumer without a subscription cannot join. */
     private static final Pattern NO_TOPIC = Pattern.compile("(?!)");
 
+    private final String instanceId;
     private final FollowUps followUps = new FollowUps();
     private final Supplier<Map<TaskId, Long>> positions = context::storedPositions;
     private @Nullable TaskAssignor assignor;
@@ -53,6 +54,7 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
             ProcessingGuarantee guarantee,
             GroupMember.Context context) {
         super(cluster, settings, applicationId, number, guarantee, context);
+        this.instanceId = settings.instanceId(number).orElse(stableId);
     }
 
     @Override
@@ -60,12 +62,14 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
         Supplier<TaskAssignor> chosen = context.settings().assignor();
         assignor = chosen == null ? null : chosen.get();
         Consumer<Object, Object> created = settings.clients()
-                .mainConsumer(settings.member(
-                        isolation,
-                        applicationId,
-                        stableId,
-                        PartitionAssignor.class,
-                        Map.of(PartitionAssignor.MEMBER, this)));
+                .consumer(
+                        ConsumerRole.MAIN,
+                        settings.member(
+                                isolation,
+                                applicationId,
+                                instanceId,
+                                PartitionAssignor.class,
+                                Map.of(PartitionAssignor.MEMBER, this)));
         if (topics().isEmpty()) {
             created.subscribe(NO_TOPIC, this);
         } else {

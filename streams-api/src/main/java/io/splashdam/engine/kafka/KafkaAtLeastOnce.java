@@ -2,7 +2,6 @@ package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.OutputTransaction;
-import io.splashdam.engine.runtime.StartFailure;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,14 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by a stream thread.
  */
-final class KafkaAtLeastOnce implements OutputTransaction {
+final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final KafkaCluster cluster;
     private final ClientSettings settings;
     private final String applicationId;
     private final Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit;
-    private final SentRecords sent = new SentRecords();
+    private final SentRecords sent;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
@@ -42,20 +40,14 @@ final class KafkaAtLeastOnce implements OutputTransaction {
             String applicationId,
             Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit) {
         this.commit = commit;
-        this.cluster = cluster;
+        this.sent = new SentRecords(cluster, settings, this);
         this.settings = settings;
         this.applicationId = applicationId;
     }
 
     @Override
     public TopicOutput topic(String topic) {
-        int partitions = sent.isKnown(topic) ? 0 : cluster.partitionCount(topic);
-        if (partitions < 0) {
-            throw new StartFailure("The topology writes to topic " + topic
-                    + ", which does not exist. Create the topic before you start the application");
-        }
-        return sent.topic(
-                topic, partitions, settings, this::producer, e -> KafkaFailure.ofWrite(settings, applicationId, e));
+        return sent.topic(topic);
     }
 
     /** Returns true, because the producer sends its records at the latest when it is closed. */
@@ -64,8 +56,8 @@ final class KafkaAtLeastOnce implements OutputTransaction {
         return true;
     }
 
-    private Producer<byte[], byte[]> producer() {
-        throwFailure();
+    @Override
+    public Producer<byte[], byte[]> producer() {
         Producer<byte[], byte[]> open = producer;
         if (open == null) {
             open = settings.clients().producer(settings.producer());
@@ -74,11 +66,17 @@ final class KafkaAtLeastOnce implements OutputTransaction {
         return open;
     }
 
-    private void throwFailure() {
+    @Override
+    public void beforeSend() {
         Exception failure = sent.failure();
         if (failure != null) {
-            throw KafkaFailure.ofWrite(settings, applicationId, failure);
+            throw convert(failure);
         }
+    }
+
+    @Override
+    public RuntimeException convert(Exception failure) {
+        return KafkaFailure.ofWrite(settings, applicationId, failure);
     }
 
     @Override
@@ -102,9 +100,9 @@ final class KafkaAtLeastOnce implements OutputTransaction {
         try {
             producer().flush();
         } catch (KafkaException e) {
-            throw KafkaFailure.ofWrite(settings, applicationId, e);
+            throw convert(e);
         }
-        throwFailure();
+        beforeSend();
         Map<TopicPartition, Long> ends = sent.ends();
         if (!offsets.isEmpty()) {
             commitOffsets();

@@ -44,7 +44,8 @@ final class KafkaChangelog implements ChangelogReader {
         this.settings = settings;
         this.clock = clock;
         this.partition = new TopicPartition(topic, number);
-        this.consumer = settings.clients().restoreConsumer(settings.restoreConsumer(IsolationLevel.READ_COMMITTED));
+        this.consumer = settings.clients()
+                .consumer(ConsumerRole.RESTORE, settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
         try {
             consumer.assign(Set.of(partition));
             refreshOffsets();

@@ -11,12 +11,10 @@ import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +67,33 @@ public final class KafkaClients {
         return create(any -> ClientIds.producer(owner), config, supplier::getProducer);
     }
 
-    /** Creates a consumer of source topics. See {@link #buffer} for its keys and values. */
-    Consumer<Object, Object> mainConsumer(Map<String, Object> config) {
-        return create(any -> ClientIds.consumer(owner), config, all -> consumer(all, supplier::getConsumer));
+    /** Creates a consumer. See {@link #buffer} for its keys and values. */
+    // The caller only reads keys and values.
+    @SuppressWarnings("unchecked")
+    Consumer<Object, Object> consumer(ConsumerRole role, Map<String, Object> config) {
+        Function<ClientIds, String> id = switch (role) {
+            case MAIN -> any -> ClientIds.consumer(owner);
+            case RESTORE -> ClientIds::restoreConsumer;
+            case GLOBAL -> ClientIds::globalConsumer;
+        };
+        // The default supplier would deserialize to arrays, whatever the settings say.
+        return create(
+                id,
+                config,
+                all -> isDefault() ? new KafkaConsumer<>(all) : (Consumer<Object, Object>) supplied(role, all));
+    }
+
+    private Consumer<?, ?> supplied(ConsumerRole role, Map<String, Object> config) {
+        return switch (role) {
+            case MAIN -> supplier.getConsumer(config);
+            case RESTORE -> supplier.getRestoreConsumer(config);
+            case GLOBAL -> supplier.getGlobalConsumer(config);
+        };
+    }
+
+    /** Returns false if the application supplies the clients, which may be wrapped. */
+    boolean isDefault() {
+        return supplier.getClass() == DefaultKafkaClientSupplier.class;
     }
 
     /** Creates a consumer of source topics with a factory other than the supplier. */
@@ -80,27 +102,9 @@ public final class KafkaClients {
         return create(any -> ClientIds.consumer(owner), config, factory);
     }
 
-    /** Creates a consumer of changelogs. See {@link #buffer} for its keys and values. */
-    Consumer<Object, Object> restoreConsumer(Map<String, Object> config) {
-        return create(ClientIds::restoreConsumer, config, all -> consumer(all, supplier::getRestoreConsumer));
-    }
-
     private <C> C create(
             Function<ClientIds, String> id, Map<String, Object> config, Function<Map<String, Object>, C> factory) {
         return ids == null ? factory.apply(new HashMap<>(config)) : open.create(id.apply(ids), config, factory);
-    }
-
-    // The caller only reads keys and values.
-    @SuppressWarnings("unchecked")
-    private Consumer<Object, Object> consumer(
-            Map<String, Object> all, Function<Map<String, Object>, Consumer<byte[], byte[]>> supplied) {
-        if (supplier.getClass() == DefaultKafkaClientSupplier.class) {
-            // Buffers refer to the fetched bytes, whereas each array would be a copy.
-            return new KafkaConsumer<>(all);
-        }
-        all.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        all.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        return (Consumer<Object, Object>) (Consumer<?, ?>) supplied.apply(all);
     }
 
     /** Returns the key or value of a consumed record, which is a buffer, an array or null. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
@@ -58,7 +59,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Accepts all settings of Kafka's clients. The prefixes {@code consumer.}, {@code producer.} and {@code admin.}
+ * <p>All settings reach Kafka's clients and their plug-ins, and so do those of the application.
+ * The prefixes {@code consumer.}, {@code producer.} and {@code admin.}
  * restrict a setting to one client. The additional setting {@code cluster.timeout.ms} (default 60,000) stops the
  * application if the cluster does not respond for longer.
  *
@@ -70,12 +72,16 @@ public final class KafkaCluster implements LogClient {
 
     private final ClientSettings settings;
     private final SharedAdminClient admin;
-    private final Function<String, HttpUsers> readers;
+    private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
+
+    /** Returns the users with READ on a group, or is null if the cluster has to be asked. */
+    private final @Nullable Function<String, HttpUsers> readers;
 
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
     private final @Nullable Integer nodeId;
 
-    private KafkaCluster(ClientSettings settings, @Nullable Integer nodeId, Function<String, HttpUsers> readers) {
+    private KafkaCluster(
+            ClientSettings settings, @Nullable Integer nodeId, @Nullable Function<String, HttpUsers> readers) {
         this.readers = readers;
         this.nodeId = nodeId;
         this.settings = settings;
@@ -94,8 +100,7 @@ public final class KafkaCluster implements LogClient {
 
     /** Creates a connection like {@link #at(String, Map)}, with the given factory of clients. */
     public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig, KafkaClients clients) {
-        ClientSettings settings = ClientSettings.of(bootstrap, clientConfig, clients);
-        return new KafkaCluster(settings, null, group -> ClusterUsers.of(settings.admin(), group));
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig, clients), null, null);
     }
 
     /**
@@ -107,11 +112,6 @@ public final class KafkaCluster implements LogClient {
     public static LogClient inNode(
             int nodeId, Function<String, HttpUsers> readers, String bootstrap, Map<String, ?> clientConfig) {
         return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), nodeId, readers);
-    }
-
-    /** Returns true if {@link #at} accepts a setting with this key. */
-    public static boolean isSetting(String key) {
-        return ClientSettings.isSetting(key);
     }
 
     /**
@@ -141,6 +141,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public LogClient withSettings(Map<String, ?> ofApplication) {
+        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), nodeId, readers);
+    }
+
+    @Override
     public String logId() {
         return admin.call(
                 "reading the cluster id", client -> client.describeCluster().clusterId());
@@ -148,7 +153,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public HttpUsers readersOf(String applicationId) {
-        return readers.apply(applicationId);
+        return readers == null ? ClusterUsers.of(settings.admin(), applicationId) : readers.apply(applicationId);
     }
 
     @Override
@@ -200,9 +205,17 @@ public final class KafkaCluster implements LogClient {
         }
         Uuid id = description.topicId();
         // Connectors have stored the id in the format of the embedded log.
-        return nodeId == null
+        String text = nodeId == null
                 ? id.toString()
                 : new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
+        firstTopicIds.putIfAbsent(topic, text);
+        return text;
+    }
+
+    @Override
+    public boolean isCreatedAgain(String topic) {
+        String id = topicId(topic);
+        return !id.equals(firstTopicIds.getOrDefault(topic, id));
     }
 
     @Override
@@ -228,7 +241,12 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public RecordSource source(ProcessingGuarantee guarantee) {
-        return new KafkaSource(settings, settings.isolation(guarantee), InstantSource.system());
+        return new KafkaSource(this, settings, ConsumerRole.MAIN, guarantee, InstantSource.system());
+    }
+
+    @Override
+    public RecordSource globalSource(ProcessingGuarantee guarantee) {
+        return new KafkaSource(this, settings, ConsumerRole.GLOBAL, guarantee, InstantSource.system());
     }
 
     @Override

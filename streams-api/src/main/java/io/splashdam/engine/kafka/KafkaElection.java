@@ -2,13 +2,13 @@ package io.splashdam.engine.kafka;
 
 import io.splashdam.engine.runtime.Election;
 import io.splashdam.engine.runtime.LogAccessFailure;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
@@ -73,7 +73,9 @@ final class KafkaElection implements Election {
                 "node-" + nodeId,
                 ElectionAssignor.class,
                 Map.of(ElectionAssignor.ELECTION, this));
-        try (KafkaConsumer<ByteBuffer, ByteBuffer> consumer = new KafkaConsumer<>(config)) {
+        // This consumer reads no records.
+        config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
+        try (KafkaConsumer<?, ?> consumer = new KafkaConsumer<>(config)) {
             consumer.subscribe(List.of(ElectionAssignor.TOKEN.topic()), new ReadNothing(consumer));
             while (!isClosing) {
                 if (isVerificationDue.getAndSet(false)) {

@@ -97,8 +97,8 @@ final class KafkaFailure {
 
     private static LogAccessFailure fencedMember(Throwable cause) {
         return LogAccessFailure.fencedMember(
-                "Another instance has joined the group with the same group.instance.id. This id is stored in the state"
-                        + " directory: use a different state.dir for each instance",
+                "Another instance has joined the group with the same group.instance.id. Unless it is set, this id is"
+                        + " stored in the state directory: use a different state.dir or id for each instance",
                 cause);
     }
 

@@ -34,13 +34,11 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     private static final long SHUTDOWN_TIMEOUT_MS = 60_000;
     private static final Duration SHUTDOWN_POLL = Duration.ofMillis(50);
 
-    final KafkaCluster cluster;
     final String applicationId;
     final GroupMember.Context context;
     /** Does not change when the application restarts with the same state directory. */
     final String stableId;
 
-    private final ProcessingGuarantee guarantee;
     /** The tasks of which the listener knows. */
     private final Set<TaskId> active = new HashSet<>();
 
@@ -56,9 +54,7 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
             int number,
             ProcessingGuarantee guarantee,
             GroupMember.Context context) {
-        super(settings, settings.isolation(guarantee), InstantSource.system());
-        this.guarantee = guarantee;
-        this.cluster = cluster;
+        super(cluster, settings, ConsumerRole.MAIN, guarantee, InstantSource.system());
         this.applicationId = applicationId;
         this.stableId = applicationId + "-" + context.processId() + "-" + number;
         this.context = context;

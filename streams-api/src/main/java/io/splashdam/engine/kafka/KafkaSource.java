@@ -1,25 +1,31 @@
 package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.CommitFailure;
+import io.splashdam.engine.runtime.OutOfRangePolicy;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.streams.errors.StreamsException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -41,7 +47,9 @@ class KafkaSource implements RecordSource {
     // The consumer has no group to leave.
     private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
 
+    final KafkaCluster cluster;
     final ClientSettings settings;
+    final ProcessingGuarantee guarantee;
     final IsolationLevel isolation;
     final InstantSource clock;
     final Map<org.apache.kafka.common.TopicPartition, TopicPartition> assigned = new LinkedHashMap<>();
@@ -49,13 +57,20 @@ class KafkaSource implements RecordSource {
     private Set<TopicPartition> paused = Set.of();
     private final RecordConverter slices = new RecordConverter();
 
-    /** Records that arrived for partitions that were paused by then. At most one element for each partition. */
-    private final List<FetchedRecords> heldBack = new ArrayList<>();
+    /** What the polls have returned and has not been converted yet. The records of paused partitions stay here. */
+    private final Queue<FetchedRecords> fetched = new ArrayDeque<>();
+
+    /** The position after the records that have been fetched from each partition. */
+    private final Map<org.apache.kafka.common.TopicPartition, Long> positions = new HashMap<>();
+
+    /** The ids that the topics had when they were first assigned. */
+    private final Map<String, String> topicIds = new HashMap<>();
 
     private final ClusterTimeout clusterTimeout;
+    private final ConsumerRole role;
+    private final boolean isIntercepted;
+    private OutOfRangePolicy outOfRange;
     private volatile @Nullable Consumer<Object, Object> consumer;
-    private ConsumerRecords<Object, Object> polled = ConsumerRecords.empty();
-    private Iterator<org.apache.kafka.common.TopicPartition> unread = Collections.emptyIterator();
 
     /** The records of one partition that a poll returned. */
     private record FetchedRecords(
@@ -63,17 +78,34 @@ class KafkaSource implements RecordSource {
             List<ConsumerRecord<Object, Object>> records,
             long endPosition) {}
 
-    KafkaSource(ClientSettings settings, IsolationLevel isolation, InstantSource clock) {
+    KafkaSource(
+            KafkaCluster cluster,
+            ClientSettings settings,
+            ConsumerRole role,
+            ProcessingGuarantee guarantee,
+            InstantSource clock) {
+        this.cluster = cluster;
         this.settings = settings;
-        this.isolation = isolation;
+        this.role = role;
+        this.guarantee = guarantee;
+        this.isolation = settings.isolation(role, guarantee);
+        this.isIntercepted = settings.isIntercepted(role);
+        this.outOfRange = OutOfRangePolicy.skippingDeleted(cluster);
         this.clock = clock;
         this.clusterTimeout = new ClusterTimeout(settings.timeoutMs(), clock.millis());
     }
 
     @Override
+    public void setOutOfRangePolicy(OutOfRangePolicy policy) {
+        outOfRange = policy;
+    }
+
+    @Override
     public void assign(TopicPartition partition, long offset) {
+        topicIds.computeIfAbsent(partition.topic(), cluster::topicId);
         assigned.put(KafkaOffsets.toKafka(partition), partition);
         toSeek.put(KafkaOffsets.toKafka(partition), offset);
+        positions.put(KafkaOffsets.toKafka(partition), offset);
     }
 
     @Override
@@ -88,7 +120,7 @@ class KafkaSource implements RecordSource {
 
     @Override
     public boolean hasFetched() {
-        return !slices.isEmpty() || unread.hasNext();
+        return !slices.isEmpty() || fetched.stream().anyMatch(records -> !isPaused(records.partition()));
     }
 
     @Override
@@ -102,8 +134,7 @@ class KafkaSource implements RecordSource {
         return open != null
                 && !toSeek.containsKey(kafkaPartition)
                 && slices.isEmpty()
-                && heldBack.stream().noneMatch(held -> held.partition().equals(kafkaPartition))
-                && !unread.hasNext()
+                && fetched.stream().noneMatch(records -> records.partition().equals(kafkaPartition))
                 && open.currentLag(kafkaPartition).orElse(Long.MAX_VALUE) == 0;
     }
 
@@ -149,7 +180,7 @@ class KafkaSource implements RecordSource {
     }
 
     private @Nullable FetchedRecords nextFetched() {
-        Iterator<FetchedRecords> waiting = heldBack.iterator();
+        Iterator<FetchedRecords> waiting = fetched.iterator();
         while (waiting.hasNext()) {
             FetchedRecords fetchedRecords = waiting.next();
             if (!isPaused(fetchedRecords.partition())) {
@@ -157,29 +188,19 @@ class KafkaSource implements RecordSource {
                 return fetchedRecords;
             }
         }
-        while (unread.hasNext()) {
-            org.apache.kafka.common.TopicPartition partition = unread.next();
-            if (!assigned.containsKey(partition)) {
-                // The partition has been revoked.
-                continue;
-            }
-            // After a change of the leader, position() would block until the new one has validated it.
-            long endPosition =
-                    Objects.requireNonNull(polled.nextOffsets().get(partition)).offset();
-            FetchedRecords fetchedRecords = new FetchedRecords(partition, polled.records(partition), endPosition);
-            if (!isPaused(partition)) {
-                return fetchedRecords;
-            }
-            heldBack.add(fetchedRecords);
-        }
         return null;
     }
 
     private void fetch(long timeoutMs) {
         try {
-            polled = consumer().poll(Duration.ofMillis(timeoutMs));
-            // Includes partitions whose position has only advanced past a transaction marker.
-            unread = polled.nextOffsets().keySet().iterator();
+            ConsumerRecords<Object, Object> polled = consumer().poll(Duration.ofMillis(timeoutMs));
+            if (isIntercepted) {
+                addIntercepted(polled);
+            } else {
+                // Includes partitions whose position has only advanced past a transaction marker.
+                polled.nextOffsets()
+                        .forEach((partition, next) -> add(partition, polled.records(partition), next.offset()));
+            }
             afterPoll();
             if (!polled.isEmpty()) {
                 clusterTimeout.onResponse(clock.millis());
@@ -189,7 +210,7 @@ class KafkaSource implements RecordSource {
             // Another thread has a request for this one.
             log.trace("woken up");
         } catch (OffsetOutOfRangeException e) {
-            seekIntoRange(e.offsetOutOfRangePartitions());
+            e.offsetOutOfRangePartitions().forEach((partition, position) -> reset(partition, position, e));
         } catch (InconsistentGroupProtocolException e) {
             log.warn(
                     "The group has members of another kind, for example instances of Apache's Kafka Streams. Waiting until"
@@ -201,6 +222,55 @@ class KafkaSource implements RecordSource {
             throw e;
         } catch (KafkaException e) {
             throw KafkaFailure.of(settings, "reading", e);
+        }
+    }
+
+    private void add(
+            org.apache.kafka.common.TopicPartition partition,
+            List<ConsumerRecord<Object, Object>> records,
+            long endPosition) {
+        // The partition may have been revoked.
+        if (assigned.containsKey(partition)) {
+            fetched.add(new FetchedRecords(partition, records, endPosition));
+            positions.put(partition, endPosition);
+        }
+    }
+
+    /**
+     * Adds what an interceptor or a wrapper of the consumer has returned. It may have dropped, replaced or added
+     * records, and often leaves out the next offsets. Only the consumer knows how far it has read.
+     */
+    private void addIntercepted(ConsumerRecords<Object, Object> polled) {
+        for (org.apache.kafka.common.TopicPartition partition : polled.partitions()) {
+            if (!assigned.containsKey(partition) && !polled.records(partition).isEmpty()) {
+                throw new StreamsException("The consumer has returned records of " + partition + ", which it does not"
+                        + " read. An interceptor or a wrapper must not move records to other partitions");
+            }
+        }
+        for (org.apache.kafka.common.TopicPartition partition : consumer().assignment()) {
+            Long from = positions.get(partition);
+            if (from == null) {
+                // The task of the partition does not run yet.
+                continue;
+            }
+            List<ConsumerRecord<Object, Object>> records = polled.records(partition);
+            long end = position(partition)
+                    .orElseGet(() -> records.stream()
+                            .mapToLong(record -> record.offset() + 1)
+                            .reduce(from, Math::max));
+            if (end != from || !records.isEmpty()) {
+                add(partition, InterceptedRecords.inOrder(records, from, end), end);
+            }
+        }
+    }
+
+    /** Returns the consumer's position, or nothing while a new leader has yet to validate it. */
+    private OptionalLong position(org.apache.kafka.common.TopicPartition partition) {
+        try {
+            return OptionalLong.of(consumer().position(partition, Duration.ZERO));
+        } catch (TimeoutException | WakeupException | OffsetOutOfRangeException e) {
+            // The next poll validates the position, and reports it if it is out of range.
+            return OptionalLong.empty();
         }
     }
 
@@ -218,7 +288,7 @@ class KafkaSource implements RecordSource {
     }
 
     Consumer<Object, Object> create() {
-        return settings.clients().mainConsumer(settings.mainConsumer(isolation));
+        return settings.clients().consumer(role, settings.consumer(role, isolation));
     }
 
     /** Starts to read partitions at the given positions. */
@@ -235,7 +305,8 @@ class KafkaSource implements RecordSource {
     void removePartition(org.apache.kafka.common.TopicPartition partition) {
         assigned.remove(partition);
         toSeek.remove(partition);
-        heldBack.removeIf(fetchedRecords -> fetchedRecords.partition().equals(partition));
+        positions.remove(partition);
+        fetched.removeIf(fetchedRecords -> fetchedRecords.partition().equals(partition));
     }
 
     /**
@@ -270,38 +341,25 @@ class KafkaSource implements RecordSource {
         }
     }
 
-    /**
-     * Corrects positions that are out of range. If this is interrupted, the next poll reports the remaining partitions
-     * again.
-     */
-    private void seekIntoRange(Map<org.apache.kafka.common.TopicPartition, Long> wanted) {
-        try {
-            wanted.forEach(this::seekIntoRange);
-        } catch (WakeupException e) {
-            // Another thread has a request for this one.
-            log.trace("woken up");
-        } catch (KafkaException e) {
-            throw KafkaFailure.of(settings, "reading", e);
+    /** Moves a position that is out of range to where the policy says. */
+    private void reset(
+            org.apache.kafka.common.TopicPartition partition, long position, OffsetOutOfRangeException cause) {
+        boolean isSameTopic = cluster.topicId(partition.topic()).equals(topicIds.get(partition.topic()));
+        // To the consumer, a topic that has been created again can look like a truncated one.
+        OffsetAndMetadata divergent = cause instanceof LogTruncationException truncation && isSameTopic
+                ? truncation.divergentOffsets().get(partition)
+                : null;
+        long next = outOfRange.continueAt(
+                KafkaOffsets.fromKafka(partition),
+                position,
+                divergent == null ? OptionalLong.empty() : OptionalLong.of(divergent.offset()));
+        if (!isSameTopic && guarantee == ProcessingGuarantee.EXACTLY_ONCE) {
+            // The producer of kafka-clients 4.4 would send offsets with the old topic id until max.block.ms has passed.
+            throw new CommitFailure("topic " + partition.topic() + " has been deleted and created again", cause);
         }
-    }
-
-    /**
-     * Moves the position of a partition to the nearest offset that exists. To start at the log start offset would
-     * process remaining records twice.
-     */
-    private void seekIntoRange(org.apache.kafka.common.TopicPartition partition, long wanted) {
-        Consumer<Object, Object> open = consumer();
-        long beginning = KafkaOffsets.of(partition, open.beginningOffsets(Set.of(partition)));
-        long end = KafkaOffsets.of(partition, open.endOffsets(Set.of(partition)));
-        long nearer = Math.min(Math.max(wanted, beginning), end);
-        log.warn(
-                "{}: offset {} is out of range. The log contains {} to {}. Reading continues at {}",
-                partition,
-                wanted,
-                beginning,
-                end,
-                nearer);
-        open.seek(partition, nearer);
+        log.warn("{}: offset {} is out of range. Reading continues at {}", partition, position, next);
+        consumer().seek(partition, next);
+        add(partition, List.of(), next);
     }
 
     @Override

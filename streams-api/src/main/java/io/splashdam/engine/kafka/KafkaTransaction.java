@@ -3,7 +3,6 @@ package io.splashdam.engine.kafka;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.CommitFailure;
 import io.splashdam.engine.runtime.OutputTransaction;
-import io.splashdam.engine.runtime.StartFailure;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by a stream thread.
  */
-final class KafkaTransaction implements OutputTransaction {
+final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private static final Logger log = LoggerFactory.getLogger(KafkaTransaction.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -36,7 +35,7 @@ final class KafkaTransaction implements OutputTransaction {
     private final Owner owner;
     private final Supplier<Producer<byte[], byte[]>> producerFactory;
     private final Supplier<ConsumerGroupMetadata> member;
-    private final SentRecords sent = new SentRecords();
+    private final SentRecords sent;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
@@ -81,6 +80,7 @@ final class KafkaTransaction implements OutputTransaction {
             Owner owner,
             Supplier<Producer<byte[], byte[]>> producerFactory,
             Supplier<ConsumerGroupMetadata> member) {
+        this.sent = new SentRecords(cluster, settings, this);
         this.owner = owner;
         this.producerFactory = producerFactory;
         this.member = member;
@@ -107,7 +107,8 @@ final class KafkaTransaction implements OutputTransaction {
         }
     }
 
-    private Producer<byte[], byte[]> producer() {
+    @Override
+    public Producer<byte[], byte[]> producer() {
         Producer<byte[], byte[]> open = producer;
         if (open == null) {
             throw new IllegalStateException("Expected transaction " + transactionalId + " to be open, but it is not");
@@ -117,33 +118,28 @@ final class KafkaTransaction implements OutputTransaction {
 
     @Override
     public TopicOutput topic(String topic) {
-        int partitions = sent.isKnown(topic) ? 0 : cluster.partitionCount(topic);
-        if (partitions < 0) {
-            throw new StartFailure("The topology writes to topic " + topic
-                    + ", which does not exist. Create the topic before you start the application");
-        }
-        return sent.topic(topic, partitions, settings, this::beginIfNecessary, this::convert);
+        return sent.topic(topic);
     }
 
-    /** Begins a transaction if none is open, and returns the producer. */
-    private Producer<byte[], byte[]> beginIfNecessary() {
-        Producer<byte[], byte[]> open = producer();
+    /** Begins a transaction if none is open. */
+    @Override
+    public void beforeSend() {
         Exception failure = sent.failure();
         if (failure != null) {
             throw convert(failure);
         }
         if (!hasBegun) {
             try {
-                open.beginTransaction();
+                producer().beginTransaction();
             } catch (KafkaException e) {
                 throw convert(e);
             }
             hasBegun = true;
         }
-        return open;
     }
 
-    private RuntimeException convert(Exception failure) {
+    @Override
+    public RuntimeException convert(Exception failure) {
         return owner != Owner.STANDALONE
                 ? KafkaFailure.ofMember(settings, transactionalId, failure)
                 : KafkaFailure.ofWrite(settings, transactionalId, failure);
@@ -177,7 +173,8 @@ final class KafkaTransaction implements OutputTransaction {
             return Map.of();
         }
         try {
-            Producer<byte[], byte[]> open = beginIfNecessary();
+            beforeSend();
+            Producer<byte[], byte[]> open = producer();
             if (offsets.isEmpty()) {
                 // The producer can send EndTxn ahead of the last records (docs/compatibility.md). That cannot happen
                 // after a call that has waited for its sender thread, such as this one or the one below.

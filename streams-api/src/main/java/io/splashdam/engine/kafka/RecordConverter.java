@@ -70,11 +70,10 @@ final class RecordConverter {
                 && !rows.isFull()
                 && (shared == null || !isShared || isIn(shared, records.get(at)))) {
             ConsumerRecord<Object, Object> record = records.get(at++);
-            add(rows.keys(), KafkaClients.buffer(record.key()), isShared);
-            add(rows.values(), KafkaClients.buffer(record.value()), isShared);
+            bytes += add(rows.keys(), KafkaClients.buffer(record.key()), isShared);
+            bytes += add(rows.values(), KafkaClients.buffer(record.value()), isShared);
             rows.endRow(record.timestamp(), (int) (record.offset() - out.baseOffset()));
             rows.setLastHeaders(headers(record));
-            bytes += Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
         }
         isEmpty = at == records.size();
         out.end(isEmpty ? endPosition : records.get(at).offset(), bytes);
@@ -82,8 +81,8 @@ final class RecordConverter {
     }
 
     private static byte @Nullable [] arrayOf(ConsumerRecord<Object, Object> record) {
-        ByteBuffer any = KafkaClients.buffer(record.value() != null ? record.value() : record.key());
-        return any == null ? null : any.array();
+        Object any = record.value() != null ? record.value() : record.key();
+        return any instanceof ByteBuffer buffer ? buffer.array() : null;
     }
 
     private static boolean isIn(byte[] array, ConsumerRecord<Object, Object> record) {
@@ -92,7 +91,8 @@ final class RecordConverter {
         return (key == null || key.array() == array) && (value == null || value.array() == array);
     }
 
-    private static void add(Column column, @Nullable ByteBuffer bytes, boolean isShared) {
+    /** Returns the number of bytes. */
+    private static int add(Column column, @Nullable ByteBuffer bytes, boolean isShared) {
         if (bytes == null) {
             column.addNull();
         } else if (isShared) {
@@ -100,6 +100,7 @@ final class RecordConverter {
         } else {
             column.addBytes(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
+        return bytes == null ? 0 : bytes.remaining();
     }
 
     private static List<Header> headers(ConsumerRecord<Object, Object> record) {

@@ -1,12 +1,13 @@
 package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.Outputs.TopicOutput;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,37 +23,39 @@ import org.jspecify.annotations.Nullable;
 final class SentRecords {
     private static final long NONE = -1L;
 
+    private final KafkaCluster cluster;
+    private final ClientSettings settings;
+    private final Sender sender;
     private final Map<String, Topic> topics = new HashMap<>();
     private volatile @Nullable Exception failure;
 
-    /** Provides the producer for each record. It begins a transaction at the first record if necessary. */
-    interface ProducerProvider {
-        /**
-         * Returns the producer.
-         *
-         * @throws RuntimeException if no more records can be sent
-         */
+    /** Provides the producer of a commit. */
+    interface Sender {
+        /** Returns the producer. */
         Producer<byte[], byte[]> producer();
+
+        /** Called before each record is sent. Throws an exception if no more records can be sent. */
+        void beforeSend();
+
+        /** Converts an exception of the producer. */
+        RuntimeException convert(Exception failure);
     }
 
-    /**
-     * Returns the output for a topic.
-     *
-     * @param settings contain the producer's {@code max.request.size}. A larger record would make the whole transaction
-     *     fail.
-     * @param meaning converts an exception that the producer throws from {@code send}
-     */
-    TopicOutput topic(
-            String name,
-            int partitions,
-            ClientSettings settings,
-            ProducerProvider producerProvider,
-            Function<KafkaException, RuntimeException> meaning) {
-        return topics.computeIfAbsent(name, any -> new Topic(name, partitions, settings, producerProvider, meaning));
+    SentRecords(KafkaCluster cluster, ClientSettings settings, Sender sender) {
+        this.cluster = cluster;
+        this.settings = settings;
+        this.sender = sender;
     }
 
-    boolean isKnown(String name) {
-        return topics.containsKey(name);
+    /** Implements {@link OutputTransaction#topic}. */
+    TopicOutput topic(String name) {
+        return topics.computeIfAbsent(name, any -> {
+            if (cluster.partitionCount(name) < 0) {
+                throw new StartFailure("The topology writes to topic " + name
+                        + ", which does not exist. Create the topic before you start the application");
+            }
+            return new Topic(name);
+        });
     }
 
     /** Returns the first failure since the last {@link #clear}, or null. */
@@ -62,7 +65,7 @@ final class SentRecords {
     }
 
     /**
-     * Returns the offset after the last record of each partition to which records were sent. Must be called when all
+     * Returns the offset after the last record of each partition that was named when a record was sent. Must be called when all
      * records have been acknowledged.
      */
     Map<TopicPartition, Long> ends() {
@@ -94,7 +97,7 @@ final class SentRecords {
         public void onCompletion(@Nullable RecordMetadata metadata, @Nullable Exception exception) {
             if (exception != null) {
                 failure = failure == null ? exception : failure;
-            } else if (metadata != null) {
+            } else if (metadata != null && metadata.hasOffset()) {
                 next = metadata.offset() + 1;
             }
         }
@@ -102,30 +105,22 @@ final class SentRecords {
 
     private final class Topic implements TopicOutput {
         private final String name;
-        private final ProducerProvider producerProvider;
-        private final int maxRecordBytes;
-        private final boolean hasPartitioner;
-        private final Function<KafkaException, RuntimeException> meaning;
-        private final PartitionEnd[] ends;
+        private final int maxRecordBytes = settings.maxRequestBytes();
+        private final PartitionEnd ofAnyPartition = new PartitionEnd();
+        private PartitionEnd[] ends = {};
 
-        Topic(
-                String name,
-                int partitions,
-                ClientSettings settings,
-                ProducerProvider producerProvider,
-                Function<KafkaException, RuntimeException> meaning) {
-            this.maxRecordBytes = settings.maxRecordBytes();
-            this.hasPartitioner = settings.hasPartitioner();
-            this.meaning = meaning;
+        Topic(String name) {
             this.name = name;
-            this.producerProvider = producerProvider;
-            this.ends = new PartitionEnd[partitions];
-            Arrays.setAll(ends, i -> new PartitionEnd());
         }
 
+        /** Returns what the producer knows, which looks for new partitions every {@code metadata.max.age.ms}. */
         @Override
         public int partitionCount() {
-            return ends.length;
+            try {
+                return sender.producer().partitionsFor(name).size();
+            } catch (KafkaException e) {
+                throw sender.convert(e);
+            }
         }
 
         @Override
@@ -144,7 +139,7 @@ final class SentRecords {
                 int valueAt,
                 int valueLength,
                 List<Header> headers) {
-            boolean isAny = partition == ANY_PARTITION && hasPartitioner;
+            boolean isAny = partition == ANY_PARTITION;
             ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                     name,
                     isAny ? null : partition,
@@ -152,24 +147,26 @@ final class SentRecords {
                     copy(key, keyAt, keyLength),
                     copy(value, valueAt, valueLength),
                     headers.isEmpty() ? null : headers);
-            Producer<byte[], byte[]> producer = producerProvider.producer();
+            sender.beforeSend();
             try {
-                producer.send(record, isAny ? this::onPartitioned : ends[partition]);
+                sender.producer().send(record, isAny ? ofAnyPartition : end(partition));
             } catch (KafkaException e) {
-                throw meaning.apply(e);
+                throw sender.convert(e);
             }
         }
 
         @Override
         public boolean hasPartitioner() {
-            return hasPartitioner;
+            return true;
         }
 
-        /** The producer may know partitions that were added after the start. Their ends are not tracked. */
-        private void onPartitioned(@Nullable RecordMetadata metadata, @Nullable Exception exception) {
-            int partition = metadata == null ? ANY_PARTITION : metadata.partition();
-            (partition >= 0 && partition < ends.length ? ends[partition] : new PartitionEnd())
-                    .onCompletion(metadata, exception);
+        private PartitionEnd end(int partition) {
+            if (partition >= ends.length) {
+                PartitionEnd[] before = ends;
+                ends = new PartitionEnd[partition + 1];
+                Arrays.setAll(ends, i -> i < before.length ? before[i] : new PartitionEnd());
+            }
+            return ends[partition];
         }
 
         private static byte @Nullable [] copy(byte[] bytes, int at, int length) {

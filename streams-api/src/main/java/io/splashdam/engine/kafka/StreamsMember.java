@@ -4,7 +4,6 @@ import io.splashdam.engine.runtime.GroupMember;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import org.apache.kafka.clients.consumer.internals.StreamsRebalanceListener;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse.Status;
-import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
 /**
  * A member of a streams group (KIP-1071), whose coordinator assigns the tasks. Kafka's clients implement the protocol
@@ -58,18 +56,14 @@ final class StreamsMember extends KafkaMember implements StreamsRebalanceListene
     }
 
     /** As in Kafka Streams, the consumer does not come from the application's supplier, which could not create it. */
-    // The caller only reads keys and values.
-    @SuppressWarnings("unchecked")
     @Override
     Consumer<Object, Object> create() {
         return settings.clients().mainConsumer(settings.streamsMember(isolation, applicationId, number), config -> {
-            AsyncKafkaConsumer<ByteBuffer, ByteBuffer> created = new AsyncKafkaConsumer<>(
-                    new ConsumerConfig(config),
-                    new ByteBufferDeserializer(),
-                    new ByteBufferDeserializer(),
-                    Optional.of(group));
+            // Without deserializers as arguments, the consumer creates those of the settings.
+            AsyncKafkaConsumer<Object, Object> created =
+                    new AsyncKafkaConsumer<>(new ConsumerConfig(config), null, null, Optional.of(group));
             created.subscribe(topics(), this);
-            return (Consumer<Object, Object>) (Consumer<?, ?>) created;
+            return created;
         });
     }
 

@@ -28,6 +28,10 @@ public record ClientIds(String instance) {
         return instance + "-restore-consumer";
     }
 
+    public String globalConsumer() {
+        return instance + "-global-consumer";
+    }
+
     public String admin() {
         return instance + "-admin";
     }

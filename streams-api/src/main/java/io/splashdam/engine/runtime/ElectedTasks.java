@@ -63,6 +63,11 @@ public final class ElectedTasks implements ThreadTasks {
     }
 
     @Override
+    public boolean isOutdated() {
+        return tasks.isOutdated();
+    }
+
+    @Override
     public boolean isStandby() {
         return !isActive;
     }

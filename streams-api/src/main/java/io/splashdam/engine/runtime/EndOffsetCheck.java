@@ -37,6 +37,14 @@ public final class EndOffsetCheck {
 
     private boolean isReached(TopicPartition partition, long end, Map<TopicPartition, Long> committed) {
         Long offset = committed.get(partition);
-        return offset == null ? end <= logClient.beginningOffset(partition) : offset >= end;
+        if (offset == null) {
+            return end <= logClient.beginningOffset(partition);
+        }
+        // An offset beyond the end of the log has yet to be reset.
+        return offset == end || offset > end && offset <= logEndOffset(partition);
+    }
+
+    private long logEndOffset(TopicPartition partition) {
+        return logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
     }
 }

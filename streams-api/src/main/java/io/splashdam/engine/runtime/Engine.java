@@ -349,6 +349,7 @@ public final class Engine implements AutoCloseable {
      */
     void attach(RecordSource source, WorkLimit cacheLimit) {
         taskRunner.attach(source, cacheLimit);
+        source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs));
     }
 
     /** Returns how long the flush of a commit may take, in milliseconds. */

@@ -23,6 +23,7 @@ import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,6 +49,9 @@ public final class GlobalStores implements AutoCloseable {
     /** The heap size for the changed and recently used entries of one global store. */
     private static final long CACHE_BYTES = 4 << 20;
 
+    /** The key under which the id of the topic is stored beside the offsets of its partitions. */
+    private static final int TOPIC_ID_KEY = -1;
+
     private final String applicationId;
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
@@ -64,7 +68,7 @@ public final class GlobalStores implements AutoCloseable {
     private boolean isClosed;
 
     /** A store with its task and the name of the store that holds its offsets. */
-    private record FilledStore(Task task, StateStores stores, String store, String positions) {
+    private record FilledStore(Task task, StateStores stores, String store, String positions, String topicId) {
         long position(int partition) {
             byte[] value = stores.store(positions).get(key(partition));
             return value == null
@@ -77,7 +81,14 @@ public final class GlobalStores implements AutoCloseable {
                     .put(
                             key(partition),
                             ByteBuffer.allocate(Long.BYTES).putLong(nextOffset).array());
+            stores.store(positions).put(key(TOPIC_ID_KEY), topicId.getBytes(StandardCharsets.UTF_8));
             task.onCommitted(Map.of(store, 0L), nowMs);
+        }
+
+        /** Returns false if the store was filled from an earlier topic with the same name. */
+        boolean hasSameTopic() {
+            byte[] stored = stores.store(positions).get(key(TOPIC_ID_KEY));
+            return stored == null || new String(stored, StandardCharsets.UTF_8).equals(topicId);
         }
 
         static byte[] key(int partition) {
@@ -114,7 +125,7 @@ public final class GlobalStores implements AutoCloseable {
         for (SubTopology part : topology.globals()) {
             String topic = part.sources().get(0).topics().get(0);
             int partitions = partitions(part);
-            FilledStore store = open(part, nowMs);
+            FilledStore store = open(part, logClient.topicId(topic), nowMs);
             byTopic.put(topic, store);
             byStore.put(store.store(), store);
             offsets.putAll(offsets(store, topic, partitions, nowMs));
@@ -144,7 +155,7 @@ public final class GlobalStores implements AutoCloseable {
         return partitions;
     }
 
-    private FilledStore open(SubTopology part, long nowMs) {
+    private FilledStore open(SubTopology part, String topicId, long nowMs) {
         StoreSpec spec = part.stores().get(0);
         String positions = spec.name().equals("positions") ? "offsets" : "positions";
         List<StoreSpec> specs = List.of(
@@ -176,7 +187,7 @@ public final class GlobalStores implements AutoCloseable {
                     nowMs,
                     new Turn());
             Task task = new TaskBuilder(topology, part, 0, environment).build(stores);
-            return new FilledStore(task, stores, spec.name(), positions);
+            return new FilledStore(task, stores, spec.name(), positions, topicId);
         } catch (RuntimeException e) {
             stores.close();
             throw e;
@@ -190,7 +201,7 @@ public final class GlobalStores implements AutoCloseable {
      */
     private Map<TopicPartition, Long> offsets(FilledStore store, String topic, int partitions, long nowMs) {
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-        boolean isTrusted = true;
+        boolean isTrusted = store.hasSameTopic();
         for (int i = 0; i < partitions; i++) {
             try (ChangelogReader log = logClient.changelog(topic, i)) {
                 long position = store.position(i);

@@ -1,10 +1,15 @@
 package io.splashdam.engine.runtime;
 
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.StreamThread.Listener;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +24,7 @@ public final class GlobalStreamThread {
 
     private final GlobalStores stores;
     private final Supplier<RecordSource> sources;
+    private final Supplier<Map<String, Integer>> partitionCounts;
     private final InstantSource clock;
     private final Listener listener;
     private final Thread thread;
@@ -29,12 +35,19 @@ public final class GlobalStreamThread {
     /**
      * Creates the thread without starting it.
      *
+     * @param partitionCounts returns the latest known numbers of partitions of the topics, without blocking
      * @param listener called by this thread when the stores are filled, and when the thread has ended
      */
     public GlobalStreamThread(
-            String name, GlobalStores stores, Supplier<RecordSource> sources, InstantSource clock, Listener listener) {
+            String name,
+            GlobalStores stores,
+            Supplier<RecordSource> sources,
+            Supplier<Map<String, Integer>> partitionCounts,
+            InstantSource clock,
+            Listener listener) {
         this.stores = stores;
         this.sources = sources;
+        this.partitionCounts = partitionCounts;
         this.clock = clock;
         this.listener = listener;
         this.thread = new Thread(this::run, name);
@@ -49,12 +62,19 @@ public final class GlobalStreamThread {
         Throwable failure = null;
         try (RecordSource opened = sources.get()) {
             source = opened;
-            stores.open(clock.millis()).forEach(opened::assign);
+            Map<TopicPartition, Long> offsets = stores.open(clock.millis());
+            offsets.forEach(opened::assign);
+            Set<TopicPartition> assigned = new HashSet<>(offsets.keySet());
+            Map<String, Integer> counts = Map.of();
             boolean isReported = false;
             while (!isClosing) {
                 if (!isReported && stores.isFilled()) {
                     isReported = true;
                     listener.running();
+                }
+                if (!counts.equals(partitionCounts.get())) {
+                    counts = partitionCounts.get();
+                    assignNew(counts, assigned, opened);
                 }
                 SourceBatch batch = opened.poll(IDLE_POLL_MS);
                 if (batch != null) {
@@ -75,6 +95,13 @@ public final class GlobalStreamThread {
             stores.stopWaiting();
             ended.countDown();
         }
+    }
+
+    private static void assignNew(Map<String, Integer> counts, Set<TopicPartition> assigned, RecordSource opened) {
+        counts.forEach((topic, count) -> IntStream.range(0, count)
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .filter(assigned::add)
+                .forEach(partition -> opened.assign(partition, 0)));
     }
 
     /** Requests the thread to end. May be called by any thread. */

@@ -12,11 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param assignor creates the assignor of {@code task.assignor.class}, or is null for the default
  * @param tags the settings that begin with {@code client.tag.}, without that prefix
- * @param topicCheckIntervalMs how often the source topics are checked for changes
  */
 public record GroupSettings(
         GroupProtocol protocol,
         AssignmentConfigs assignment,
         @Nullable Supplier<TaskAssignor> assignor,
-        Map<String, String> tags,
-        long topicCheckIntervalMs) {}
+        Map<String, String> tags) {}

@@ -19,6 +19,16 @@ public interface LogClient {
         return Exchange.LOCAL;
     }
 
+    /**
+     * Returns the client that an application with these settings uses. They apply to Kafka's clients, unless this
+     * client has its own value.
+     *
+     * @throws StartFailure if a setting would change records or their partitions, but cannot have an effect on this log
+     */
+    default LogClient withSettings(Map<String, ?> settings) {
+        return this;
+    }
+
     /** Returns the id of the log. Stores that were filled from another log are detected by it. */
     String logId();
 
@@ -41,6 +51,11 @@ public interface LogClient {
         return "";
     }
 
+    /** Returns true if a topic is known to have been deleted and created again since this client first read it. */
+    default boolean isCreatedAgain(String topic) {
+        return false;
+    }
+
     /** Returns the names of all topics except the log's internal ones. */
     Set<String> topics();
 
@@ -56,6 +71,11 @@ public interface LogClient {
      * allow others.
      */
     RecordSource source(ProcessingGuarantee guarantee);
+
+    /** Returns a new source like {@link #source}, for the topics of global stores. */
+    default RecordSource globalSource(ProcessingGuarantee guarantee) {
+        return source(guarantee);
+    }
 
     /**
      * Returns a new transaction.

@@ -6,6 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads records from the log. Used by one thread, except {@link #wakeup}. */
 public interface RecordSource extends AutoCloseable {
+    /**
+     * Replaces {@link OutOfRangePolicy#skippingDeleted}. Must be called before {@link #assign}. The source reports each
+     * new position with an empty batch, so that it is committed.
+     */
+    default void setOutOfRangePolicy(OutOfRangePolicy policy) {}
+
     /** Starts to read a partition from {@code offset}. */
     void assign(TopicPartition partition, long offset);
 

@@ -2,6 +2,7 @@ package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.topology.SubTopology;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
 /**
@@ -10,13 +11,24 @@ import java.util.function.IntPredicate;
  * @param isAssigned selects the partitions that this thread processes; must select all if records are exchanged in memory
  *     between sub-topologies
  * @param workers the maximum number of worker threads; see {@link Engine#startWorkers}
+ * @param outdated implements {@link #isOutdated}
  */
 public record StandaloneTasks(
-        Engine engine, RecordSource source, List<SubTopology> group, IntPredicate isAssigned, int workers)
+        Engine engine,
+        RecordSource source,
+        List<SubTopology> group,
+        IntPredicate isAssigned,
+        int workers,
+        BooleanSupplier outdated)
         implements ThreadTasks {
     @Override
     public void start() {
         engine.start(group, isAssigned).forEach(source::assign);
         engine.startWorkers(workers);
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return outdated.getAsBoolean();
     }
 }

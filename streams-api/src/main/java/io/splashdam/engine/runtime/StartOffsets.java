@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,25 +37,39 @@ final class StartOffsets {
         return offsets;
     }
 
-    /**
-     * Returns the start offset of a partition. A committed offset outside the log is moved to the nearer end of the
-     * log. Reading from the beginning instead would process records twice.
-     */
+    /** Returns the start offset of a partition. The source finds out whether a committed offset is still in the log. */
     private long of(TopicPartition partition, @Nullable Long committed, long nowMs) {
-        long beginning = logClient.beginningOffset(partition);
-        long end = logClient.endOffset(partition);
         if (committed != null) {
-            return Math.min(Math.max(committed, beginning), end);
+            return committed;
         }
+        expectReset(partition, "has committed no offset of " + partition);
+        return resetOffset(partition, nowMs);
+    }
+
+    /** Returns the policy that applies {@code auto.offset.reset} to positions that are not in the log. */
+    OutOfRangePolicy outOfRange(LongSupplier nowMs) {
+        return (partition, position, truncatedAt) -> {
+            expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
+            return truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
+        };
+    }
+
+    private void expectReset(TopicPartition partition, String problem) {
+        if (reset(partition.topic()).kind() == OffsetReset.Kind.NONE) {
+            throw new StartFailure("Group " + config.applicationId() + " " + problem
+                    + ", and auto.offset.reset=none does not allow choosing an offset; set its offsets with"
+                    + " splashdam groups --reset-offsets, or use another policy");
+        }
+    }
+
+    private long resetOffset(TopicPartition partition, long nowMs) {
         OffsetReset reset = reset(partition.topic());
         return switch (reset.kind()) {
-            case EARLIEST -> beginning;
-            case LATEST -> end;
+            case EARLIEST -> logClient.beginningOffset(partition);
+            case LATEST -> logClient.endOffset(partition);
             case BY_DURATION -> logClient.offsetForTime(partition, nowMs - reset.backMs());
             case NONE ->
-                throw new StartFailure("Group " + config.applicationId() + " has committed no offset of " + partition
-                        + ", and auto.offset.reset=none does not allow choosing one; set its offsets with"
-                        + " splashdam groups --reset-offsets, or use another policy");
+                throw new IllegalStateException("Expected an offset reset for " + partition + ", but it has none");
         };
     }
 
@@ -77,7 +92,8 @@ final class StartOffsets {
         if (config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
                 && !partitions.isEmpty()
                 && partitions.stream().noneMatch(committed::containsKey)
-                && tasks.stream().anyMatch(StartOffsets::hasState)) {
+                && tasks.stream().anyMatch(StartOffsets::hasState)
+                && partitions.stream().map(TopicPartition::topic).distinct().noneMatch(logClient::isCreatedAgain)) {
             throw unknown(partitions);
         }
     }
@@ -91,14 +107,15 @@ final class StartOffsets {
                 && logClient.latestCommittedOffsets(config.applicationId()).keySet().stream()
                         .noneMatch(partition -> topics.contains(partition.topic()))
                 && !TaskStores.logged(part).isEmpty()
-                && !stores.isEmpty()) {
+                && !stores.isEmpty()
+                && topics.stream().noneMatch(logClient::isCreatedAgain)) {
             throw unknown(topics);
         }
     }
 
     private StartFailure unknown(Set<?> inputs) {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
-                + ", but its stores are not empty. The offsets may have been deleted or may have expired."
+                + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
                 + " Set them again, or reset the application: delete its changelogs and its state directory");
     }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * Specifies the position at which a source starts to read a partition for which the application has no committed
- * offset.
+ * offset, or continues if its offset is out of range.
  *
  * @param kind the rule that determines the position
  * @param backMs for {@link Kind#BY_DURATION}: the distance from the current time back to the start position, in

@@ -4,20 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.record.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.errors.WakeupException;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KafkaSourceTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
@@ -30,9 +33,8 @@ class KafkaSourceTest {
     void aPartitionThatIsHeldIsNotAtItsEndWhenSomethingHasCome() {
         try (Splashdam splashdam = Splashdam.open(temp)) {
             splashdam.client().createTopicIfAbsent("in", 1, Map.of());
-            ClientSettings settings = ClientSettings.of(splashdam.listen(0), Map.of());
-            try (KafkaSource source =
-                    new KafkaSource(settings, IsolationLevel.READ_COMMITTED, InstantSource.system())) {
+            KafkaCluster cluster = KafkaCluster.at(splashdam.listen(0), Map.of());
+            try (RecordSource source = cluster.source(ProcessingGuarantee.EXACTLY_ONCE)) {
                 source.assign(IN, 0);
                 while (!source.isAtEnd(IN)) {
                     source.poll(100);
@@ -41,6 +43,8 @@ class KafkaSourceTest {
                 append(splashdam);
                 assertThat(source.poll(0)).isNull();
                 assertThat(source.isAtEnd(IN)).isFalse();
+            } finally {
+                cluster.close();
             }
         }
     }
@@ -52,39 +56,42 @@ class KafkaSourceTest {
         splashdam.client().append("in", 0, batch.build());
     }
 
-    /** Each response to a {@code mapAsync} call wakes the thread, whatever it waits for. */
-    @Test
-    void isWokenUpWhileItLooksForTheNearerEndOfTheLog() {
-        AtomicInteger asked = new AtomicInteger();
-        try (Splashdam splashdam = Splashdam.open(temp)) {
+    /** After an unclean leader election, the consumer knows the offset up to which its records are still valid. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTruncationIsReportedOnlyForTheSameTopic(boolean isCreatedAgain) {
+        org.apache.kafka.common.TopicPartition in = KafkaOffsets.toKafka(IN);
+        try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("in", 1, Map.of());
-            ClientSettings settings = ClientSettings.of(splashdam.listen(0), Map.of());
-            try (KafkaSource source = new KafkaSource(settings, IsolationLevel.READ_COMMITTED, InstantSource.system()) {
-                @Override
-                KafkaConsumer<Object, Object> create() {
-                    return new KafkaConsumer<>(settings.mainConsumer(isolation)) {
+            String bootstrap = splashdam.listen(0);
+            KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of());
+            try (KafkaSource source =
+                    new KafkaSource(
+                            cluster,
+                            ClientSettings.of(bootstrap, Map.of()),
+                            ConsumerRole.MAIN,
+                            ProcessingGuarantee.AT_LEAST_ONCE,
+                            InstantSource.system()) {
                         @Override
-                        public Map<org.apache.kafka.common.TopicPartition, Long> beginningOffsets(
-                                Collection<org.apache.kafka.common.TopicPartition> partitions) {
-                            if (asked.incrementAndGet() == 1) {
-                                throw new WakeupException();
-                            }
-                            return super.beginningOffsets(partitions);
+                        KafkaConsumer<Object, Object> create() {
+                            return new KafkaConsumer<>(settings.consumer(ConsumerRole.MAIN, isolation)) {
+                                @Override
+                                public ConsumerRecords<Object, Object> poll(Duration timeout) {
+                                    throw new LogTruncationException(
+                                            Map.of(in, 7L), Map.of(in, new OffsetAndMetadata(5)));
+                                }
+                            };
                         }
-                    };
-                }
-            }) {
-                // The log ends at offset 0.
+                    }) {
+                source.setOutOfRangePolicy((partition, position, truncatedAt) -> truncatedAt.orElse(0));
                 source.assign(IN, 7);
-                while (asked.get() < 2) {
-                    assertThat(source.poll(100)).isNull();
+                if (isCreatedAgain) {
+                    splashdam.client().deleteTopic("in");
+                    splashdam.client().createTopicIfAbsent("in", 1, Map.of());
                 }
-                append(splashdam);
-                SourceBatch read = source.poll(100);
-                while (read == null) {
-                    read = source.poll(100);
-                }
-                assertThat(read.nextOffset()).isEqualTo(1);
+                assertThat(source.poll(0).nextOffset()).isEqualTo(isCreatedAgain ? 0 : 5);
+            } finally {
+                cluster.close();
             }
         }
     }

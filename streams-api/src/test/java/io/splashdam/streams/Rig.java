@@ -1,0 +1,120 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.local.LocalClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.serialization.Serdes;
+import org.awaitility.core.ThrowingRunnable;
+
+/** Holds a broker with the topics {@code in} and {@code out}, and starts applications on it. */
+final class Rig implements AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    final Splashdam splashdam = Splashdam.inMemory();
+    final LocalClient client = splashdam.client();
+    final Lines lines = new Lines(client);
+    private final Path temp;
+    private final List<StreamsApp> started = new ArrayList<>();
+    private String bootstrap;
+
+    /** The ways in which an application uses the broker. */
+    enum Mode {
+        EMBEDDED,
+        /** Through Kafka's clients, as the only instance. */
+        STANDALONE,
+        /** Through Kafka's clients, as a member of a group. */
+        MEMBER
+    }
+
+    Rig(Path temp) {
+        this.temp = temp;
+        create("in", "out");
+    }
+
+    void create(String... topics) {
+        Stream.of(topics).forEach(topic -> client.createTopic(topic, 1, Map.of()));
+    }
+
+    String bootstrap() {
+        bootstrap = bootstrap == null ? splashdam.listen(0) : bootstrap;
+        return bootstrap;
+    }
+
+    void grow(String topic, int partitions) throws ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap()))) {
+            admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
+                    .all()
+                    .get();
+        }
+    }
+
+    /** Returns the settings of an application, with further keys and values. */
+    Properties settings(Object... more) {
+        Properties settings = new Properties();
+        settings.put("application.id", "app");
+        settings.put("state.dir", temp.toString());
+        settings.put("default.dsl.store", "in_memory");
+        settings.put("default.key.serde", Serdes.StringSerde.class);
+        settings.put("default.value.serde", Serdes.StringSerde.class);
+        settings.put("commit.interval.ms", 10);
+        settings.put("fetch.max.wait.ms", 20);
+        settings.put("retry.backoff.ms", 10);
+        for (int i = 0; i < more.length; i += 2) {
+            settings.put(more[i], more[i + 1]);
+        }
+        return settings;
+    }
+
+    StreamsApp start(Mode mode, Consumer<StreamsBuilder> topology, Object... more) {
+        StreamsBuilder builder = new StreamsBuilder();
+        topology.accept(builder);
+        Properties settings = settings(more);
+        settings.putIfAbsent("exchange", mode == Mode.MEMBER ? "topic" : "local");
+        LogClient log = mode == Mode.EMBEDDED ? Embedded.on(splashdam) : KafkaCluster.at(bootstrap(), Map.of());
+        StreamsApp app = new StreamsApp(builder.build(), AppConfig.parse(settings), log);
+        started.add(app);
+        app.start();
+        return app;
+    }
+
+    static void copy(StreamsBuilder builder) {
+        builder.stream("in").to("out");
+    }
+
+    static void catchUp(StreamsApp app) throws InterruptedException {
+        assertThat(app.awaitCaughtUp(TIMEOUT))
+                .as(() -> "caught up, failure: " + app.failure())
+                .isTrue();
+    }
+
+    static Throwable failureOf(StreamsApp app) throws InterruptedException {
+        assertThat(app.await(State.ERROR, TIMEOUT)).as("has failed").isTrue();
+        return app.failure();
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT).untilAsserted(assertion);
+    }
+
+    @Override
+    public void close() {
+        started.forEach(StreamsApp::close);
+        splashdam.close();
+    }
+}
