@@ -3,8 +3,10 @@ package io.splashdam.embedded;
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.Outputs;
+import io.splashdam.engine.task.TopicLimits;
 import io.splashdam.local.LocalClient;
 import io.splashdam.local.TopicBatches;
 import java.util.ArrayList;
@@ -90,13 +92,13 @@ final class BufferedOutputs implements Outputs {
         private final String name;
         private @Nullable ClusterImage image;
         private int partitionCount;
-        private int maxRecordBytes;
-        private boolean requiresKeys;
+        private TopicLimits limits;
         private PartitionOutput[] partitions = {};
         private PartitionOutput[] finished = {};
 
         BufferedTopic(String name) {
             this.name = name;
+            this.limits = new TopicLimits(name, Long.MAX_VALUE, false);
             followTopic();
         }
 
@@ -110,8 +112,7 @@ final class BufferedOutputs implements Outputs {
                 TopicImage topic = latest.topic(name);
                 if (topic != null) {
                     partitionCount = topic.partitions();
-                    maxRecordBytes = client.maxMessageBytes(name);
-                    requiresKeys = client.isCompacted(name);
+                    limits = new TopicLimits(name, client.maxMessageBytes(name), client.isCompacted(name));
                 }
             }
         }
@@ -123,15 +124,9 @@ final class BufferedOutputs implements Outputs {
         }
 
         @Override
-        public int maxRecordBytes() {
+        public @Nullable RuntimeException refusal(Row serialized) {
             followTopic();
-            return maxRecordBytes;
-        }
-
-        @Override
-        public boolean requiresKeys() {
-            followTopic();
-            return requiresKeys;
+            return limits.refusal(serialized);
         }
 
         @Override

@@ -129,7 +129,7 @@ class DeadLettersTest {
             await().atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(lines.records("small")).isEqualTo(2));
             assertThat(lines.headers("dead").get("abcdef"))
-                    .containsEntry(DeadLetter.EXCEPTION, "io.splashdam.engine.task.RecordTooLarge")
+                    .containsEntry(DeadLetter.EXCEPTION, "org.apache.kafka.common.errors.RecordTooLargeException")
                     .containsEntry(DeadLetter.OFFSET, "1");
         }
     }

@@ -67,14 +67,6 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
     }
 
     @Override
-    public void beforeSend() {
-        Exception failure = sent.failure();
-        if (failure != null) {
-            throw convert(failure);
-        }
-    }
-
-    @Override
     public RuntimeException convert(Exception failure) {
         return KafkaFailure.ofWrite(settings, applicationId, failure);
     }
@@ -97,18 +89,24 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
 
     @Override
     public Map<TopicPartition, Long> commit() {
-        try {
-            producer().flush();
-        } catch (KafkaException e) {
-            throw convert(e);
-        }
-        beforeSend();
+        do {
+            flush();
+        } while (sent.handleRefusals());
+        sent.handleFailures();
         Map<TopicPartition, Long> ends = sent.ends();
         if (!offsets.isEmpty()) {
             commitOffsets();
         }
         abort();
         return ends;
+    }
+
+    private void flush() {
+        try {
+            producer().flush();
+        } catch (KafkaException e) {
+            throw convert(e);
+        }
     }
 
     private void commitOffsets() {

@@ -42,6 +42,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -298,6 +299,18 @@ public final class KafkaCluster implements LogClient {
     @Override
     public ChangelogReader changelog(String topic, int partition) {
         return new KafkaChangelog(settings, topic, partition, config(topic), InstantSource.system());
+    }
+
+    /** Returns the settings of a topic, or none if the application is not allowed to read them. */
+    Config configIfAllowed(String topic) {
+        try {
+            return config(topic);
+        } catch (LogAccessFailure e) {
+            if (e.getCause() instanceof AuthorizationException) {
+                return new Config(List.of());
+            }
+            throw e;
+        }
     }
 
     private Config config(String topic) {

@@ -121,13 +121,14 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         return sent.topic(topic);
     }
 
+    @Override
+    public boolean writesWithoutCommit() {
+        return false;
+    }
+
     /** Begins a transaction if none is open. */
     @Override
     public void beforeSend() {
-        Exception failure = sent.failure();
-        if (failure != null) {
-            throw convert(failure);
-        }
         if (!hasBegun) {
             try {
                 producer().beginTransaction();
@@ -173,6 +174,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
             return Map.of();
         }
         try {
+            sent.handleFailures();
             beforeSend();
             Producer<byte[], byte[]> open = producer();
             if (offsets.isEmpty()) {
@@ -184,6 +186,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
             }
             open.commitTransaction();
         } catch (KafkaException e) {
+            sent.handleRefusals();
             resolveLostResponse(e);
         }
         hasBegun = false;

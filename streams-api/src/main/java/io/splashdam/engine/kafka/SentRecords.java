@@ -1,18 +1,29 @@
 package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Row;
+import io.splashdam.engine.runtime.CommitFailure;
+import io.splashdam.engine.runtime.LogAccessFailure;
 import io.splashdam.engine.runtime.OutputTransaction;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.Outputs.TopicOutput;
+import io.splashdam.engine.task.SinkTarget.RefusalHandler;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +40,22 @@ final class SentRecords {
     private final Map<String, Topic> topics = new HashMap<>();
     private volatile @Nullable Exception failure;
 
+    /** The refusals that have yet to be handled. The stream thread handles them before it sends the next record. */
+    private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
+
+    private record Refusal(
+            Topic topic, ProducerRecord<byte[], byte[]> record, RuntimeException cause, RefusalHandler handler) {}
+
     /** Provides the producer of a commit. */
     interface Sender {
         /** Returns the producer. */
         Producer<byte[], byte[]> producer();
 
-        /** Called before each record is sent. Throws an exception if no more records can be sent. */
-        void beforeSend();
+        /** Called before each record is sent. */
+        default void beforeSend() {}
+
+        /** Returns true if the other records can be committed after one has been refused. */
+        boolean writesWithoutCommit();
 
         /** Converts an exception of the producer. */
         RuntimeException convert(Exception failure);
@@ -58,10 +78,53 @@ final class SentRecords {
         });
     }
 
-    /** Returns the first failure since the last {@link #clear}, or null. */
-    @Nullable
-    Exception failure() {
-        return failure;
+    /** Calls {@link #handleRefusals}, and throws an exception if a record has failed in another way. */
+    void handleFailures() {
+        handleRefusals();
+        Exception first = failure;
+        if (first != null) {
+            throw first instanceof LogAccessFailure known ? known : sender.convert(first);
+        }
+    }
+
+    /** Passes refused records to their handlers. Returns true if there were any, whose dead letters may be on their way. */
+    boolean handleRefusals() {
+        boolean hasHandled = false;
+        for (Refusal refusal = refusals.poll(); refusal != null; refusal = refusals.poll()) {
+            handle(refusal);
+            hasHandled = true;
+        }
+        return hasHandled;
+    }
+
+    private void handle(Refusal refusal) {
+        if (sender.writesWithoutCommit()) {
+            refusal.handler.onRefused(refusal.record, refusal.cause);
+            return;
+        }
+        // The transaction has failed. The producer reports the same cause for the records that it had not sent yet.
+        refusals.clear();
+        LogAccessFailure aborted = new LogAccessFailure(
+                "The production exception handler cannot skip a record for topic " + refusal.topic.name
+                        + ", because its refusal has aborted the transaction (" + refusal.cause.getMessage()
+                        + "). Use at_least_once, or let the application foresee refusals: this requires the permission"
+                        + " DESCRIBE_CONFIGS, and no interceptors, client supplier or compression.type",
+                refusal.cause);
+        failure = aborted;
+        ExpectedRefusals expected = refusal.topic.expected;
+        if (expected != null && expected.describe()) {
+            throw new CommitFailure("the settings of topic " + refusal.topic.name + " have changed", refusal.cause);
+        }
+        refusal.handler.onRefused(refusal.record, refusal.cause);
+        throw aborted;
+    }
+
+    /** Returns true if an exception is caused by its record, and not by the cluster, the producer or other records. */
+    private static boolean isRefusal(Exception exception) {
+        return exception instanceof RecordTooLargeException
+                || exception instanceof RecordBatchTooLargeException
+                || exception instanceof InvalidTimestampException
+                || exception instanceof InvalidRecordException;
     }
 
     /**
@@ -82,6 +145,7 @@ final class SentRecords {
 
     void clear() {
         failure = null;
+        refusals.clear();
         topics.values().forEach(topic -> {
             for (PartitionEnd end : topic.ends) {
                 end.next = NONE;
@@ -105,9 +169,10 @@ final class SentRecords {
 
     private final class Topic implements TopicOutput {
         private final String name;
-        private final int maxRecordBytes = settings.maxRequestBytes();
+        private final boolean isIntercepted = settings.isProducerIntercepted();
         private final PartitionEnd ofAnyPartition = new PartitionEnd();
         private PartitionEnd[] ends = {};
+        private @Nullable ExpectedRefusals expected;
 
         Topic(String name) {
             this.name = name;
@@ -124,8 +189,15 @@ final class SentRecords {
         }
 
         @Override
-        public int maxRecordBytes() {
-            return maxRecordBytes;
+        public @Nullable RuntimeException refusal(Row serialized) {
+            if (isIntercepted) {
+                // The application's code may change the record.
+                return null;
+            }
+            if (expected == null) {
+                expected = new ExpectedRefusals(cluster, settings, name, InstantSource.system());
+            }
+            return expected.of(serialized);
         }
 
         @Override
@@ -139,28 +211,54 @@ final class SentRecords {
                 int valueAt,
                 int valueLength,
                 List<Header> headers) {
-            boolean isAny = partition == ANY_PARTITION;
-            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-                    name,
-                    isAny ? null : partition,
-                    timestampMs,
-                    copy(key, keyAt, keyLength),
-                    copy(value, valueAt, valueLength),
-                    headers.isEmpty() ? null : headers);
+            byte[] keyCopy = copy(key, keyAt, keyLength);
+            send(record(partition, timestampMs, keyCopy, copy(value, valueAt, valueLength), headers), end(partition));
+        }
+
+        @Override
+        public void append(int partition, Row row, RefusalHandler handler) {
+            ProducerRecord<byte[], byte[]> record = record(
+                    partition,
+                    row.timestampMs(),
+                    row.key().copyOfBytes(),
+                    row.value().copyOfBytes(),
+                    row.headers());
+            PartitionEnd end = end(partition);
+            send(record, (metadata, exception) -> {
+                if (exception instanceof KafkaException cause && isRefusal(cause)) {
+                    refusals.add(new Refusal(this, record, cause, handler));
+                } else {
+                    end.onCompletion(metadata, exception);
+                }
+            });
+        }
+
+        private ProducerRecord<byte[], byte[]> record(
+                int partition, long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+            Integer chosen = partition == ANY_PARTITION ? null : partition;
+            return new ProducerRecord<>(name, chosen, timestampMs, key, value, headers.isEmpty() ? null : headers);
+        }
+
+        private void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+            handleFailures();
             sender.beforeSend();
             try {
-                sender.producer().send(record, isAny ? ofAnyPartition : end(partition));
+                sender.producer().send(record, callback);
             } catch (KafkaException e) {
+                handleFailures();
                 throw sender.convert(e);
             }
         }
 
         @Override
-        public boolean hasPartitioner() {
+        public boolean hasProducer() {
             return true;
         }
 
         private PartitionEnd end(int partition) {
+            if (partition == ANY_PARTITION) {
+                return ofAnyPartition;
+            }
             if (partition >= ends.length) {
                 PartitionEnd[] before = ends;
                 ends = new PartitionEnd[partition + 1];

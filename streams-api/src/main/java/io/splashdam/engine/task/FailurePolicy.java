@@ -1,5 +1,6 @@
 package io.splashdam.engine.task;
 
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
 import io.splashdam.engine.operator.OperatorFailureHandler;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -76,11 +78,13 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     /**
-     * Handles a record whose key or value cannot be deserialized. Returns normally if the record is to be skipped.
+     * Handles a record that cannot be deserialized, or whose timestamp cannot be extracted. Returns normally if the
+     * record is to be skipped.
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleUnreadable(OperatorContext node, Row in, UnreadableRecord cause) {
+    void handleUnreadable(OperatorContext node, Row in, RuntimeException cause) {
+        RuntimeException reason = cause instanceof UnreadableRecord unreadable ? unreadable.failure() : cause;
         String source = node.name();
         ErrorHandlerContext context = describe(source, in, TransformerContext.at(node, in));
         byte[] key = context.sourceRawKey();
@@ -97,12 +101,8 @@ final class FailurePolicy implements OperatorFailureHandler {
                 value,
                 context.headers(),
                 Optional.empty());
-        DeserializationExceptionHandler.Response response;
-        try {
-            response = handlers.deserialization().handleError(context, record, cause.failure());
-        } catch (RuntimeException e) {
-            throw handlerFailed(source, in.origin(), cause, e);
-        }
+        DeserializationExceptionHandler.Response response =
+                ask(source, in.origin(), cause, () -> handlers.deserialization().handleError(context, record, reason));
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
             throw stop(new OperatorFailure(source, in.origin(), cause), response.deadLetterQueueRecords());
         }
@@ -128,12 +128,8 @@ final class FailurePolicy implements OperatorFailureHandler {
         if (OperatorFailureHandler.isFatal(cause)) {
             throw new OperatorFailure(operator, origin, cause);
         }
-        ProcessingExceptionHandler.Response response;
-        try {
-            response = handlers.processing().handleError(context, record, cause);
-        } catch (RuntimeException e) {
-            throw handlerFailed(operator, origin, cause, e);
-        }
+        ProcessingExceptionHandler.Response response =
+                ask(operator, origin, cause, () -> handlers.processing().handleError(context, record, cause));
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
             throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
         }
@@ -161,13 +157,12 @@ final class FailurePolicy implements OperatorFailureHandler {
         }
         ProducerRecord<Object, Object> record = new ProducerRecord<>(
                 topic, null, in.timestampMs(), in.key().get(), in.value().get(), new RecordHeaders(in.headers()));
-        ProductionExceptionHandler.Response response;
-        try {
-            response = handlers.production().handleSerializationError(describe(sink, in), record, cause, origin);
-        } catch (RuntimeException e) {
-            throw handlerFailed(sink, in.origin(), cause, e);
-        }
-        decide(response, sink, in.origin(), cause);
+        ErrorHandlerContext context = describe(sink, in);
+        decide(
+                sink,
+                in.origin(),
+                cause,
+                () -> handlers.production().handleSerializationError(context, record, cause, origin));
     }
 
     /**
@@ -176,30 +171,62 @@ final class FailurePolicy implements OperatorFailureHandler {
      * @throws OperatorFailure if the application is to stop
      */
     void handleRejected(String sink, Row in, ProducerRecord<byte[], byte[]> record, RuntimeException cause) {
-        ProductionExceptionHandler.Response response;
-        try {
-            response = handlers.production().handleError(describe(sink, in), record, cause);
-        } catch (RuntimeException e) {
-            throw handlerFailed(sink, in.origin(), cause, e);
-        }
-        decide(response, sink, in.origin(), cause);
+        ErrorHandlerContext context = describe(sink, in);
+        decide(sink, in.origin(), cause, () -> handlers.production().handleError(context, record, cause));
+    }
+
+    /** Returns false if a record that is refused after it was sent stops the application, and has no dead letter. */
+    boolean handlesRefusals() {
+        return !handlers.failsWriting() || hasDeadLettersOnFailure();
+    }
+
+    /** Returns the handler for a record that is being sent. As in Kafka Streams, it does not keep the source record. */
+    SinkTarget.RefusalHandler refusalHandler(String sink, Row in) {
+        Origin origin = in.origin();
+        Origin position = origin == null ? null : Origin.at(origin.partition(), origin.offset());
+        long timestampMs = in.timestampMs();
+        return (record, cause) -> {
+            Row refused = new Row(
+                    Field.NULL,
+                    Field.NULL,
+                    timestampMs,
+                    List.of(record.headers().toArray()),
+                    position);
+            handleRejected(sink, refused, record, cause);
+        };
     }
 
     private void decide(
-            ProductionExceptionHandler.Response response,
             String sink,
             @Nullable Origin origin,
-            RuntimeException cause) {
+            RuntimeException cause,
+            Supplier<ProductionExceptionHandler.Response> handler) {
+        ProductionExceptionHandler.Response response = ask(sink, origin, cause, handler);
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
             throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
         }
         skip(response.deadLetterQueueRecords());
     }
 
+    /** Calls a handler. Stops the application if it throws an exception or returns null. */
+    private static <R> R ask(String operator, @Nullable Origin origin, RuntimeException cause, Supplier<R> handler) {
+        R response;
+        try {
+            response = handler.get();
+        } catch (Exception e) {
+            // Handlers in Kotlin and Scala can throw checked exceptions.
+            throw handlerFailed(operator, origin, cause, "threw " + e, e);
+        }
+        if (response == null) {
+            throw handlerFailed(operator, origin, cause, "returned null instead of a response", null);
+        }
+        return response;
+    }
+
     private static OperatorFailure handlerFailed(
-            String operator, @Nullable Origin origin, RuntimeException cause, RuntimeException failure) {
-        IllegalStateException handlerFailure = new IllegalStateException(
-                "its exception handler threw " + failure + " while it handled " + cause, failure);
+            String operator, @Nullable Origin origin, RuntimeException cause, String what, @Nullable Exception thrown) {
+        IllegalStateException handlerFailure =
+                new IllegalStateException("its exception handler " + what + " while it handled " + cause, thrown);
         handlerFailure.addSuppressed(cause);
         return new OperatorFailure(operator, origin, handlerFailure);
     }
@@ -256,7 +283,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         Long timestamp = letter.timestamp();
         List<Header> headers = List.of(letter.headers().toArray());
         topic.append(
-                chosen != null ? chosen : partition(key, topic.partitionCount()),
+                chosen != null ? chosen : partition(key, topic),
                 timestamp != null ? timestamp : taskProgress.wallClockMs(),
                 key == null ? NOTHING : key,
                 0,
@@ -267,7 +294,11 @@ final class FailurePolicy implements OperatorFailureHandler {
                 headers);
     }
 
-    private int partition(byte @Nullable [] key, int partitions) {
+    private int partition(byte @Nullable [] key, SinkTarget topic) {
+        if (topic.hasProducer()) {
+            return SinkTarget.ANY_PARTITION;
+        }
+        int partitions = topic.partitionCount();
         if (key != null) {
             return PartitionHash.partition(key, 0, key.length, partitions);
         }

@@ -6,6 +6,7 @@ import io.splashdam.engine.operator.NextKeys;
 import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFailure;
+import io.splashdam.engine.operator.OperatorFailureHandler;
 import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Punctuations;
@@ -15,6 +16,7 @@ import io.splashdam.engine.operator.RowTimestampExtractor;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.UnreadableRecord;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.topology.Relocation;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.List;
@@ -188,9 +190,11 @@ public final class TaskInput {
     }
 
     private void reject(Row raw, RuntimeException cause) {
-        if (!(cause instanceof UnreadableRecord unreadable)) {
+        // Kafka Streams has no handler for the exceptions of a timestamp extractor.
+        boolean isOfExtractor = extractor != null && !Relocation.IS_RELOCATED && !OperatorFailureHandler.isFatal(cause);
+        if (!(cause instanceof UnreadableRecord) && !isOfExtractor) {
             throw new OperatorFailure(source.name(), raw.origin(), cause);
         }
-        policy.handleUnreadable(source, raw, unreadable);
+        policy.handleUnreadable(source, raw, cause);
     }
 }

@@ -24,12 +24,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 final class TopicSink implements Operator {
-    /**
-     * The maximum overhead of a batch with a single record in bytes: 61 bytes of batch header, and the lengths and
-     * timestamps of the record.
-     */
-    private static final int OVERHEAD_BYTES = 100;
-
     /** Records without a key go to the next partition after so many bytes, as with the producer's sticky partitioner. */
     private static final int STICKY_BYTES = 16 << 10;
 
@@ -44,6 +38,7 @@ final class TopicSink implements Operator {
     private final int keyEndBytes;
 
     private final boolean usesHeaders;
+    private final boolean isHandlingRefusals;
     private final ChangeCodec changes = new ChangeCodec();
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
@@ -64,6 +59,7 @@ final class TopicSink implements Operator {
         this.policy = policy;
         this.partitioner = node.partitioner() instanceof RowPartitioner chosen ? chosen : null;
         this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
+        this.isHandlingRefusals = target.hasProducer() && policy.handlesRefusals();
         this.usesHeaders = format.usesHeaders();
         this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
     }
@@ -82,10 +78,18 @@ final class TopicSink implements Operator {
         }
         int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, target.partitionCount());
         if (chosen == null) {
-            target.append(partition(out), out);
+            append(partition(out), in, out);
             return;
         }
         for (int partition : chosen) {
+            append(partition, in, out);
+        }
+    }
+
+    private void append(int partition, Row in, Row out) {
+        if (isHandlingRefusals) {
+            target.append(partition, out, policy.refusalHandler(node.name(), in));
+        } else {
             target.append(partition, out);
         }
     }
@@ -134,12 +138,8 @@ final class TopicSink implements Operator {
 
     /** Returns false if the topic would reject the record, and the exception handler skips it. */
     private boolean isAccepted(Row in, Row out) {
-        RuntimeException refusal;
-        if (sizeBytes(out) > target.maxRecordBytes()) {
-            refusal = new RecordTooLarge(topic, sizeBytes(out), target.maxRecordBytes());
-        } else if (out.key().isNull() && target.requiresKeys()) {
-            refusal = new MissingKey(topic);
-        } else {
+        RuntimeException refusal = target.refusal(out);
+        if (refusal == null) {
             return true;
         }
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
@@ -153,22 +153,9 @@ final class TopicSink implements Operator {
         return false;
     }
 
-    /** Returns an upper bound for the size of a batch that contains only this record. */
-    private static long sizeBytes(Row out) {
-        long bytes = OVERHEAD_BYTES
-                + Math.max(0, out.key().length())
-                + (long) Math.max(0, out.value().length());
-        for (int i = 0; i < out.headers().size(); i++) {
-            Header header = out.headers().get(i);
-            byte[] of = header.value();
-            bytes += 10 + 3L * header.key().length() + (of == null ? 0 : of.length);
-        }
-        return bytes;
-    }
-
     private int partition(Row out) {
         Field bytes = out.key();
-        if (keyEndBytes == 0 && target.hasPartitioner()) {
+        if (keyEndBytes == 0 && target.hasProducer()) {
             return SinkTarget.ANY_PARTITION;
         }
         if (!bytes.isNull()) {
@@ -177,7 +164,7 @@ final class TopicSink implements Operator {
         }
         int sticky = (int) (bytesWithoutKey / STICKY_BYTES % target.partitionCount());
         // A step of several partitions could skip some of them for ever.
-        bytesWithoutKey += Math.min(sizeBytes(out), STICKY_BYTES);
+        bytesWithoutKey += Math.min(TopicLimits.batchBytes(out), STICKY_BYTES);
         return sticky;
     }
 }

@@ -10,7 +10,8 @@ import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to a record whose key or value cannot be deserialized.
+ * Decides what happens to a record whose key or value cannot be deserialized. In {@code splashdam-streams-api},
+ * it also receives the exceptions of timestamp extractors.
  *
  * <p>Several stream threads may call it at the same time. An exception that it throws stops the application.
  */

@@ -105,6 +105,11 @@ public record ExceptionHandlers(
         }
     }
 
+    /** Returns true if every record that cannot be written stops the application. */
+    public boolean failsWriting() {
+        return production.getClass() == DefaultProductionExceptionHandler.class;
+    }
+
     /** Returns true if every unreadable record stops the application, so that records can be deserialized lazily. */
     public boolean failsReading() {
         return deserialization.getClass() == LogAndFailExceptionHandler.class;
@@ -112,10 +117,7 @@ public record ExceptionHandlers(
 
     /** Returns true if every record that cannot be handled stops the application, and no dead letter is written. */
     public boolean failsAlways() {
-        return failsReading()
-                && failsProcessing()
-                && production.getClass() == DefaultProductionExceptionHandler.class
-                && deadLetterTopic == null;
+        return failsReading() && failsProcessing() && failsWriting() && deadLetterTopic == null;
     }
 
     /** Returns true if every exception stops the application, so that no dead letters are written. */
