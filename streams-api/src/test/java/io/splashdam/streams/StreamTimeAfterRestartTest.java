@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
@@ -40,6 +41,10 @@ class StreamTimeAfterRestartTest {
         "STANDALONE, local, exactly_once_v2"
     })
     void timesSurviveARestart(Mode mode, String exchange, String guarantee) throws Exception {
+        // The record changes its partition, so the time is kept with an offset that does not advance.
+        rig.grow("in", 3);
+        assertThat(PartitionHash.partition(new byte[] {'k'}, 0, 1, 3))
+                .isNotEqualTo(PartitionHash.partition(new byte[] {'a'}, 0, 1, 3));
         List<String> seen = new CopyOnWriteArrayList<>();
         Consumer<StreamsBuilder> topology = builder -> {
             KStream<String, String> in = builder.stream("in", Consumed.with((record, partitionTimeMs) -> {
@@ -52,7 +57,7 @@ class StreamTimeAfterRestartTest {
 
         for (long timeMs : new long[] {5_000, 1_000}) {
             seen.clear();
-            rig.lines.writeByKey("in", "k", "v", timeMs);
+            rig.lines.writeByKey("in", "k", "a", timeMs);
             try (StreamsApp app = rig.start(mode, topology, "exchange", exchange, "processing.guarantee", guarantee)) {
                 Rig.catchUp(app);
             }

@@ -139,6 +139,7 @@ public final class Engine implements AutoCloseable {
         if (start.keySet().stream().noneMatch(committed::containsKey)) {
             initialOffsets.putAll(start);
         }
+        taskRunner.downstreamTimes().start(start);
         return start;
     }
 
@@ -440,6 +441,7 @@ public final class Engine implements AutoCloseable {
                 positions.putAll(nextOffsets);
             }
             initialOffsets.clear();
+            taskRunner.downstreamTimes().addOffsets(nextOffsets);
             unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, ProcessingFailure.IN_COMMIT);

@@ -49,6 +49,7 @@ final class TaskRunner {
     /** The partitions whose offsets are committed with metadata. */
     private final Set<TopicPartition> resumed = new HashSet<>();
 
+    private final DownstreamTimes downstreamTimes = new DownstreamTimes();
     private final DeferredWork deferred = new DeferredWork(turn);
 
     private List<Task> upstreamFirst = List.of();
@@ -127,6 +128,7 @@ final class TaskRunner {
         List<LocalPartition> local = localPartitions.of(topic);
         if (local != null && partition < local.size()) {
             local.get(partition).setReader(task.source(topic));
+            downstreamTimes.add(task);
         } else if (local == null && partition < logClient.partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
             queues.put(read, new InputQueue(read, task, task.source(topic)));
@@ -147,7 +149,8 @@ final class TaskRunner {
         Set<TopicPartition> added = new HashSet<>(queues.keySet());
         added.removeAll(resumed);
         logClient.committedMetadata(config.applicationId(), added).forEach((partition, metadata) -> {
-            Objects.requireNonNull(queues.get(partition)).resume(CommitMetadata.decode(metadata));
+            Objects.requireNonNull(queues.get(partition))
+                    .resume(downstreamTimes.resume(CommitMetadata.decode(metadata)));
             resumed.add(partition);
         });
     }
@@ -158,7 +161,11 @@ final class TaskRunner {
         for (TopicPartition partition : partitions) {
             InputQueue queue = resumed.contains(partition) ? queues.get(partition) : null;
             if (queue != null) {
-                metadata.put(partition, queue.commitMetadata().encode());
+                metadata.put(
+                        partition,
+                        downstreamTimes
+                                .addTimes(partition, queue.commitMetadata())
+                                .encode());
             }
         }
         return metadata;
@@ -339,6 +346,10 @@ final class TaskRunner {
         }
         hasUncommitted |= hasChanged;
         return hasChanged;
+    }
+
+    DownstreamTimes downstreamTimes() {
+        return downstreamTimes;
     }
 
     DeferredWork deferred() {

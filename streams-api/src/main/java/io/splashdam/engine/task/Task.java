@@ -103,6 +103,16 @@ public final class Task implements AutoCloseable {
         taskProgress.resume(committed.partitionTimeMs(), committed.emittedMs());
     }
 
+    /** Continues from the stream time of an earlier run. Called before the first record. */
+    public void resumeStreamTime(long timeMs) {
+        taskProgress.advanceStreamTime(timeMs);
+    }
+
+    /** See {@link TaskProgress#streamTimeMs}. */
+    public long streamTimeMs() {
+        return taskProgress.streamTimeMs();
+    }
+
     /** Returns the metadata for the offset of an input with this partition time. Called after the task has been flushed. */
     public CommitMetadata commitMetadata(long partitionTimeMs) {
         return new CommitMetadata(partitionTimeMs, taskProgress.emittedMs());
