@@ -53,6 +53,7 @@ public final class KeyValueStore {
     private @Nullable InputPosition inputPosition;
     private final Map<Integer, byte[]> deletionHeaders = new HashMap<>();
     private byte @Nullable [] nextDeletionHeaders;
+    private long writeCount;
     private boolean allowsCommittedReads;
     private boolean isReadingCommitted;
     private byte @Nullable [] deletedBelow;
@@ -444,6 +445,7 @@ public final class KeyValueStore {
      * @return the position in {@link #arena} at which the value must be written
      */
     public int reserve(int slot, int length) {
+        writeCount++;
         return cache.reserve(slot, length);
     }
 
@@ -462,12 +464,13 @@ public final class KeyValueStore {
         if (expiry != null) {
             expiry.onUpdate(slot, ByteBuffer.wrap(bytes).getLong(at));
         }
-        int to = cache.reserve(slot, length);
+        int to = reserve(slot, length);
         System.arraycopy(bytes, at, cache.arena(), to, length);
     }
 
     /** Deletes the value of a slot. */
     public void delete(int slot) {
+        writeCount++;
         cache.delete(slot);
         if (nextDeletionHeaders != null) {
             deletionHeaders.put(slot, nextDeletionHeaders);
@@ -483,6 +486,16 @@ public final class KeyValueStore {
     /** Returns the {@link StoredHeaders} with which a changed slot was deleted, or null if there were none. */
     public byte @Nullable [] deletionHeaders(int slot) {
         return deletionHeaders.get(slot);
+    }
+
+    /** Returns the number of updates and deletions since the store was opened. */
+    public long writeCount() {
+        return writeCount;
+    }
+
+    /** Returns a {@linkplain StateBackend#property property} of the store. May be called by any thread. */
+    public long property(String name) {
+        return backend.property(index, name);
     }
 
     /** Returns the number of keys that have changed since the last commit. */

@@ -88,6 +88,11 @@ public final class MixedBackend implements StateBackend {
     }
 
     @Override
+    public long property(int store, String name) {
+        return at(store, in -> in.backend().property(in.index(), name), out -> 0L);
+    }
+
+    @Override
     public StateWrite write() {
         return new MixedWrite();
     }

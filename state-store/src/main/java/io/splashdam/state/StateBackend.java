@@ -38,6 +38,14 @@ public interface StateBackend extends AutoCloseable {
     /** Returns an estimate of the number of entries. */
     long approximateCount(int store);
 
+    /**
+     * Returns a numeric property of RocksDB such as {@code rocksdb.estimate-num-keys}, or 0 if the store is closed or
+     * not in RocksDB. May be called by any thread.
+     */
+    default long property(int store, String name) {
+        return 0;
+    }
+
     /** Begins a write. Only one write can be open at a time. */
     StateWrite write();
 

@@ -31,7 +31,7 @@ import org.rocksdb.WriteBatch;
 /**
  * Manages the RocksDB database of one task.
  *
- * <p>Owned by the task's thread. Only {@link #flush} may be called by other threads. A lock prevents that it runs at the
+ * <p>Owned by the task's thread. Other threads may call {@link #property} and {@link #flush}. A lock prevents that a flush runs at the
  * same time as {@link #close}.
  */
 public final class RocksBackend implements StateBackend {
@@ -50,7 +50,10 @@ public final class RocksBackend implements StateBackend {
     private final RocksOptions options;
     private final RocksDB database;
 
-    /** The handles of all open column families, including those of stores that the topology no longer has. */
+    /**
+     * The handles of all open column families, including those of stores that the topology no longer has.
+     * Its lock keeps them open for {@link #property}, which must not wait for a flush.
+     */
     private final List<ColumnFamilyHandle> handles;
 
     private final ColumnFamilyHandle meta;
@@ -257,11 +260,17 @@ public final class RocksBackend implements StateBackend {
 
     @Override
     public long approximateCount(int store) {
-        try {
-            return database.getLongProperty(families[store], "rocksdb.estimate-num-keys");
-        } catch (RocksDBException e) {
-            throw new StateException(
-                    "The number of entries of a store cannot be determined (" + e.getMessage() + ")", e);
+        return property(store, "rocksdb.estimate-num-keys");
+    }
+
+    @Override
+    public long property(int store, String name) {
+        synchronized (handles) {
+            try {
+                return isClosed ? 0 : database.getLongProperty(families[store], name);
+            } catch (RocksDBException e) {
+                throw new StateException("The property " + name + " cannot be read (" + e.getMessage() + ")", e);
+            }
         }
     }
 
@@ -310,11 +319,13 @@ public final class RocksBackend implements StateBackend {
             positions[store] = NO_POSITION;
             flush();
             byte[] name = families[store].getName();
-            database.dropColumnFamily(families[store]);
-            handles.remove(families[store]);
-            families[store].close();
-            families[store] = database.createColumnFamily(new ColumnFamilyDescriptor(name, options.family(name)));
-            handles.add(families[store]);
+            synchronized (handles) {
+                database.dropColumnFamily(families[store]);
+                handles.remove(families[store]);
+                families[store].close();
+                families[store] = database.createColumnFamily(new ColumnFamilyDescriptor(name, options.family(name)));
+                handles.add(families[store]);
+            }
         } catch (RocksDBException e) {
             throw DatabaseFailure.whileWriting(
                     directory, "Emptying store " + specs.get(store).name(), e);
@@ -347,7 +358,9 @@ public final class RocksBackend implements StateBackend {
         try {
             flush();
         } finally {
-            isClosed = true;
+            synchronized (handles) {
+                isClosed = true;
+            }
             handles.forEach(ColumnFamilyHandle::close);
             database.close();
             options.close();

@@ -20,6 +20,14 @@ class TestDriverTest {
         assertThat(Library.SPLASHDAM.call(MetricPrograms.class, "sensors")).isEqualTo(expected);
     }
 
+    @Test
+    void storesHaveTheSameMetrics() throws Exception {
+        List<String> expected = MetricPrograms.stores();
+
+        assertThat(expected).hasSizeGreaterThan(20);
+        assertThat(Library.SPLASHDAM.call(MetricPrograms.class, "stores")).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"deletionInATableJoin", "serdeWithTopicsAndHeaders", "serdeOfAStore"})
     void observesTheSameWithBothLibraries(String method) throws Exception {

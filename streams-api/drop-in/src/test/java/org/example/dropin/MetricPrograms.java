@@ -1,5 +1,6 @@
 package org.example.dropin;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -13,9 +14,15 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.StreamsMetrics;
 import org.apache.kafka.streams.TestInputTopic;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.SessionWindows;
+import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.Stores;
 
 /** Reads metrics from the test driver. */
 public final class MetricPrograms {
@@ -52,6 +59,29 @@ public final class MetricPrograms {
                     .map(metric -> metric.metricName().group() + " "
                             + metric.metricName().name() + " "
                             + new TreeMap<>(metric.metricName().tags()) + " " + metric.metricValue())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Returns the names and tags of the metrics of stores that dashboards use, and the types of their values. */
+    public static List<String> stores() {
+        StreamsBuilder builder = new StreamsBuilder();
+        KGroupedStream<String, String> in = builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey();
+        in.count(Materialized.as("on-disk"));
+        in.count(Materialized.as(Stores.inMemoryKeyValueStore("on-heap")));
+        in.windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1))).count(Materialized.as("windows"));
+        in.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofSeconds(1)))
+                .count(Materialized.as("sessions"));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            return driver.metrics().values().stream()
+                    .filter(metric ->
+                            metric.metricName().name().matches("put-rate|estimate-.*|block-cache-.*usage|.*-size"))
+                    .map(metric -> metric.metricName().group() + " "
+                            + metric.metricName().name() + " "
+                            + new TreeMap<>(metric.metricName().tags()) + " "
+                            + metric.metricValue().getClass())
                     .sorted()
                     .toList();
         }

@@ -1,32 +1,82 @@
 package io.splashdam.engine.metrics;
 
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreType;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.metrics.stats.Avg;
 import org.apache.kafka.common.metrics.stats.CumulativeSum;
 import org.apache.kafka.common.metrics.stats.Max;
 import org.apache.kafka.common.metrics.stats.Min;
+import org.apache.kafka.common.metrics.stats.Rate;
 
-/** Records the metrics of one task and its sources. Created and owned by the thread that runs the task. */
+/** Records the metrics of one task, its sources and its stores. Created and owned by the thread that runs the task. */
 public final class TaskMetrics implements AutoCloseable {
+    /** The properties of RocksDB that Kafka Streams reports at the level INFO. */
+    private static final List<String> ROCKSDB_PROPERTIES = List.of(
+            "num-entries-active-mem-table",
+            "num-deletes-active-mem-table",
+            "num-entries-imm-mem-tables",
+            "num-deletes-imm-mem-tables",
+            "num-immutable-mem-table",
+            "cur-size-active-mem-table",
+            "cur-size-all-mem-tables",
+            "size-all-mem-tables",
+            "mem-table-flush-pending",
+            "num-running-flushes",
+            "compaction-pending",
+            "num-running-compactions",
+            "estimate-pending-compaction-bytes",
+            "total-sst-files-size",
+            "live-sst-files-size",
+            "num-live-versions",
+            "block-cache-capacity",
+            "block-cache-usage",
+            "block-cache-pinned-usage",
+            "estimate-num-keys",
+            "estimate-table-readers-mem",
+            "background-errors");
+
     private final AppMetrics metrics;
     private final String task;
     private final String thread = Thread.currentThread().getName();
     private final List<MetricGroup> groups = new ArrayList<>();
     private final Map<String, Sensor> consumedByTopic = new HashMap<>();
     private final Map<String, Latency> latencyByTopic = new HashMap<>();
-    private final Sensor dropped;
-    private long droppedCount;
+    private final List<Counter> counters = new ArrayList<>();
 
     private record Latency(Sensor extremes, Sensor average) {}
 
-    public TaskMetrics(AppMetrics metrics, String task) {
+    /** Passes the growth of a total to a sensor. */
+    private static final class Counter {
+        private final Sensor sensor;
+        private final LongSupplier total;
+        private long recorded;
+
+        Counter(Sensor sensor, LongSupplier total) {
+            this.sensor = sensor;
+            this.total = total;
+        }
+
+        void update() {
+            long growth = total.getAsLong() - recorded;
+            if (growth > 0) {
+                sensor.record((double) growth);
+                recorded += growth;
+            }
+        }
+    }
+
+    /** @param dropped returns the number of records that the task has dropped since it was created */
+    public TaskMetrics(AppMetrics metrics, String task, LongSupplier dropped) {
         this.metrics = metrics;
         this.task = task;
-        this.dropped = group("stream-task-metrics").counter("dropped-records");
+        counters.add(new Counter(group("stream-task-metrics").counter("dropped-records"), dropped));
     }
 
     private MetricGroup group(String name, String... tags) {
@@ -54,6 +104,27 @@ public final class TaskMetrics implements AutoCloseable {
         }
     }
 
+    /** Adds the metrics of a store, unless the application implements it. */
+    public void addStore(KeyValueStore store) {
+        if (!(store.spec().type() instanceof StoreType.BuiltIn type)) {
+            return;
+        }
+        boolean isPersistent = type == StoreType.BuiltIn.PERSISTENT;
+        String kind = switch (store.spec().shape().kind()) {
+            case WINDOW -> "-window";
+            case SESSION -> "-session";
+            default -> "";
+        };
+        MetricGroup ofStore = group(
+                "stream-state-metrics", (isPersistent ? "rocksdb" : "in-memory") + kind + "-state-id", store.name());
+        Sensor puts = ofStore.sensor("put");
+        ofStore.add(puts, "put-rate", "The number of updates and deletions per second", new Rate());
+        counters.add(new Counter(puts, store::writeCount));
+        for (String name : isPersistent ? ROCKSDB_PROPERTIES : List.<String>of()) {
+            ofStore.gauge(name, "A property of RocksDB", () -> BigInteger.valueOf(store.property("rocksdb." + name)));
+        }
+    }
+
     /** Records a batch of a topic with the smallest, average and largest age of its records in milliseconds. */
     public void consumed(String topic, int records, long minAgeMs, double averageAgeMs, long maxAgeMs) {
         Sensor consumed = consumedByTopic.get(topic);
@@ -66,12 +137,9 @@ public final class TaskMetrics implements AutoCloseable {
         }
     }
 
-    /** Sets the number of records that the task has dropped since it was created. */
-    public void dropped(long count) {
-        if (count > droppedCount) {
-            dropped.record((double) (count - droppedCount));
-            droppedCount = count;
-        }
+    /** Reads the numbers of dropped records and of writes, which the task counts itself. */
+    public void update() {
+        counters.forEach(Counter::update);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.metrics.TaskMetrics;
 import io.splashdam.engine.task.Task;
 import io.splashdam.engine.topology.SubTopology;
+import io.splashdam.state.StateStores;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -19,7 +20,11 @@ final class RunnerMetrics {
 
     void add(Task task, SubTopology part, UnaryOperator<String> logTopic) {
         if (metrics.hasBuiltIn()) {
-            TaskMetrics added = new TaskMetrics(metrics, task.id().toString());
+            TaskMetrics added = new TaskMetrics(metrics, task.id().toString(), task::droppedCount);
+            StateStores stores = task.stores();
+            if (stores != null) {
+                stores.all().forEach(added::addStore);
+            }
             byTask.put(task, added);
             part.sources()
                     .forEach(source -> added.addSource(
@@ -35,8 +40,8 @@ final class RunnerMetrics {
         }
     }
 
-    void updateDropped() {
-        byTask.forEach((task, recorded) -> recorded.dropped(task.droppedCount()));
+    void update() {
+        byTask.values().forEach(TaskMetrics::update);
     }
 
     void remove(Task task) {

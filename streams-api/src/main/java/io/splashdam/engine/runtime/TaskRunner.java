@@ -389,7 +389,7 @@ final class TaskRunner {
 
     /** Called when a commit of everything processed so far has begun. */
     void onCommitBegun() {
-        metrics.updateDropped();
+        metrics.update();
         flow.nextOffsets().clear();
         hasUncommitted = false;
     }

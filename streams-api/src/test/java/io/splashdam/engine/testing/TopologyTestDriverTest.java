@@ -210,6 +210,19 @@ class TopologyTestDriverTest {
     }
 
     @Test
+    void theWritesOfAStoreAreMeasured() {
+        in.groupByKey().count();
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v");
+
+            assertThat(driver.metrics().values())
+                    .filteredOn(metric -> metric.metricName().name().equals("put-rate"))
+                    .singleElement()
+                    .matches(metric -> (Double) metric.metricValue() > 0);
+        }
+    }
+
+    @Test
     void aMissingSerdeIsRefusedAtTheStart() {
         in.mapValues(value -> value.length()).to("out");
         assertThatThrownBy(() -> new TopologyTestDriver(builder.build()))
