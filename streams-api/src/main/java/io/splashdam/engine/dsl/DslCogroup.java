@@ -128,7 +128,7 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
                 new WindowedChanges(Emit.ON_WINDOW_UPDATE, new TableRequirements()));
         graph.builder().addStore(store.spec(), store.serdes());
         String merge = merged(named, store.name(), store.keys(), add -> fold.apply(store, add));
-        return store.table(graph, merge, materialized.named() != null);
+        return store.table(graph, merge);
     }
 
     /** Adds an operator per stream, all with the store, and a node behind them, which is answered. */

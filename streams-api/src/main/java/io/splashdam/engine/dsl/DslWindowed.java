@@ -111,6 +111,6 @@ abstract class DslWindowed<K, V, W extends WindowCut> {
         String name = grouped.add(
                 operator, prefix, store.spec(), store.serdes(), factory.apply(store.kept(), store.changes()));
         grouped.keepLate(name, late);
-        return store.table(grouped.graph(), name, true);
+        return store.table(grouped.graph(), name);
     }
 }

@@ -43,14 +43,14 @@ record StoredWindows<K, A>(
     }
 
     /** Returns the table whose changes a node forwards. */
-    KTable<Windowed<K>, A> table(Graph graph, String node, boolean isQueryable) {
+    KTable<Windowed<K>, A> table(Graph graph, String node) {
         Serde<Windowed<K>> windowed = keys == null ? null : windows.windowedSerde(keys);
         return new DslTable<>(
                 graph,
                 node,
                 windowed,
                 values,
-                isQueryable ? name : null,
-                TableOrigin.windowed(TableView.ofWindows(kept(), windowed), changes.requirements(), windows.openMs()));
+                materialized.named() == null ? null : name,
+                TableOrigin.windowed(TableView.ofWindows(kept()), changes.requirements(), windows.openMs()));
     }
 }

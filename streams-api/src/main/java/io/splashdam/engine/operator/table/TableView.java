@@ -6,6 +6,7 @@ import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
+import io.splashdam.engine.serde.Codecs;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
@@ -13,7 +14,6 @@ import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
 import java.util.List;
 import java.util.function.BiFunction;
-import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,12 +121,8 @@ public interface TableView {
         };
     }
 
-    /**
-     * Returns a view of a table of windows or sessions.
-     *
-     * @param windowedSerde the serde of the windowed keys; null for the application's default
-     */
-    static TableView ofWindows(AggregateStore store, @Nullable Serde<?> windowedSerde) {
+    /** Returns a view of a table of windows or sessions. */
+    static TableView ofWindows(AggregateStore store) {
         return new TableView() {
             @Override
             public List<String> stores() {
@@ -135,9 +131,13 @@ public interface TableView {
 
             @Override
             public Lookup open(OperatorContext context) {
+                KeyValueStore opened = context.store(store.name());
+                Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
                 return new WindowedLookup(
-                        context.store(store.name()),
-                        context.keyCodec(store.name(), windowedSerde),
+                        opened,
+                        opened.spec().shape().kind() == StoreShape.Kind.SESSION
+                                ? Codecs.sessionWindowed(keys)
+                                : Codecs.timeWindowed(keys, context.storeWindowSizeMs(store.name())),
                         context.valueCodec(store.name(), store.valueSerde()));
             }
         };
