@@ -5,7 +5,6 @@ import io.splashdam.engine.app.GroupSettingsParser;
 import io.splashdam.engine.app.HandlerSettings;
 import io.splashdam.engine.app.InstanceContext;
 import io.splashdam.engine.app.InstanceMetrics;
-import io.splashdam.engine.app.Instances;
 import io.splashdam.engine.app.KafkaExceptions;
 import io.splashdam.engine.app.StoreQueries;
 import io.splashdam.engine.app.StoreSources;
@@ -15,7 +14,6 @@ import io.splashdam.engine.kafka.KafkaCluster;
 import io.splashdam.engine.metrics.AppMetrics;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.PartitionHash;
-import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
@@ -24,7 +22,6 @@ import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.StreamPartitioner;
-import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import io.splashdam.streams.query.StateQueryRequest;
 import io.splashdam.streams.query.StateQueryResult;
@@ -250,8 +247,8 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Returns the metrics of the instance, its threads, its tasks and the clients that are open now, and those that
-     * processors have added. Stores have no metrics.
+     * Returns the metrics of the instance, its threads, its tasks, their stores and the clients that are open now, and those that
+     * processors have added.
      */
     public Map<MetricName, ? extends Metric> metrics() {
         Map<MetricName, Metric> all = new HashMap<>(clients.metrics());
@@ -277,10 +274,10 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Starts the application, and returns without waiting for the cluster. A missing topic is reported to the
+     * Starts the application, and returns without waiting for the cluster. A missing topic or serde is reported to the
      * uncaught exception handler. If the topology has global stores, this method blocks until they are restored.
      *
-     * @throws io.splashdam.streams.errors.StreamsException if a serde or the topic of a global store is missing, or
+     * @throws io.splashdam.streams.errors.StreamsException if the serde or the topic of a global store is missing, or
      *     the state directory cannot be used
      * @throws IllegalStateException if it has been started before
      */
@@ -396,32 +393,35 @@ public class KafkaStreams implements AutoCloseable {
         return app.running().instances().all();
     }
 
-    /** Returns the instances that have an active partition of a store. */
+    /** Returns the instances that have an active or standby partition of a store. */
     public Collection<StreamsMetadata> streamsMetadataForStore(String storeName) {
         expectStarted();
         return app.running().instances().having(storeName);
     }
 
-    /** Returns the instances that have a key, or {@link KeyQueryMetadata#NOT_AVAILABLE} if there is no such store. */
-    public <K> KeyQueryMetadata queryMetadataForKey(String storeName, K key, Serializer<K> keySerializer) {
+    /** Returns the instances that have a key, or null if there is no such store. */
+    public <K> @Nullable KeyQueryMetadata queryMetadataForKey(String storeName, K key, Serializer<K> keySerializer) {
         return queryMetadataForKey(storeName, key, new RecordHeaders(), keySerializer);
     }
 
     /** Returns the instances that have a key whose serializer uses headers. */
-    public <K> KeyQueryMetadata queryMetadataForKey(
+    public <K> @Nullable KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, Headers headers, Serializer<K> keySerializer) {
-        byte[] bytes = keySerializer.serialize(app.topology().storeTopic(app.applicationId(), storeName), headers, key);
-        return metadataForKey(storeName, count -> PartitionHash.partition(bytes, 0, bytes.length, count));
+        return metadataForKey(storeName, count -> {
+            byte[] bytes =
+                    keySerializer.serialize(app.topology().storeTopic(app.applicationId(), storeName), headers, key);
+            return PartitionHash.partition(bytes, 0, bytes.length, count);
+        });
     }
 
-    /** Returns the instances that have a key, or {@link KeyQueryMetadata#NOT_AVAILABLE} if there is no such store. */
-    public <K> KeyQueryMetadata queryMetadataForKey(
+    /** Returns the instances that have a key, or null if there is no such store. */
+    public <K> @Nullable KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, StreamPartitioner<? super K, ?> partitioner) {
         return queryMetadataForKey(storeName, key, new RecordHeaders(), partitioner);
     }
 
     /** Returns the instances that have a key whose partitioner uses headers. */
-    public <K> KeyQueryMetadata queryMetadataForKey(
+    public <K> @Nullable KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
         return metadataForKey(
                 storeName,
@@ -432,13 +432,9 @@ public class KafkaStreams implements AutoCloseable {
                                 "The partitioner chooses no partition for the key " + key + " of store " + storeName)));
     }
 
-    private KeyQueryMetadata metadataForKey(String store, IntUnaryOperator partition) {
+    private @Nullable KeyQueryMetadata metadataForKey(String store, IntUnaryOperator partition) {
         expectStarted();
-        Instances instances = app.running().instances();
-        SubTopology part = instances.partOf(store);
-        return part == null || instances.partitions(part) == 0
-                ? KeyQueryMetadata.NOT_AVAILABLE
-                : instances.of(new TaskId(part.id(), partition.applyAsInt(instances.partitions(part))));
+        return app.running().instances().ofKey(store, partition, app.server());
     }
 
     /** Returns the threads of this instance with their tasks. */

@@ -83,7 +83,7 @@ public final class StreamsApp implements AutoCloseable {
     private boolean isPaused;
     private volatile StateRestoreListener restoreListener = new StateRestoreListener() {};
     private @Nullable StandbyUpdateListener standbyListener;
-    private String server;
+    private volatile String server;
     private @Nullable Throwable failure;
     private volatile @Nullable AppThreads threads; // once started
     private final ClientStates clientStates = new ClientStates();
@@ -189,6 +189,11 @@ public final class StreamsApp implements AutoCloseable {
         server = server.isEmpty() ? hostAndPort : server;
     }
 
+    /** Returns the address of this instance, or an empty string. Must be called after the start. */
+    String server() {
+        return server;
+    }
+
     synchronized void expectCreated() {
         if (state != State.CREATED) {
             throw new IllegalStateException("Expected an application that has not been started, but it is " + state);
@@ -203,7 +208,9 @@ public final class StreamsApp implements AutoCloseable {
      */
     public void start() {
         synchronized (this) {
-            AppThreads opened = open();
+            AppThreads opened = create();
+            TaskBuilder.check(topology, config.serdes(), opened.exchange() == Exchange.LOCAL);
+            open(opened);
             try {
                 opened.prepare();
             } catch (RuntimeException e) {
@@ -217,12 +224,13 @@ public final class StreamsApp implements AutoCloseable {
         clientStates.deliver();
     }
 
-    /** Implements {@link KafkaStreams#start}. */
+    /** Implements {@link KafkaStreams#start}. As in Kafka Streams, only the task that needs a missing serde fails. */
     void startInBackground() {
         AppThreads opened;
         BackgroundStart background;
         synchronized (this) {
-            opened = open();
+            opened = create();
+            open(opened);
             background = new BackgroundStart(
                     config.applicationId() + "-start", opened::prepare, listener(), this::onPrepared);
             backgroundStart = background;
@@ -237,14 +245,15 @@ public final class StreamsApp implements AutoCloseable {
         }
     }
 
-    /** Does the part of the start that does not need the log. */
-    private AppThreads open() {
+    private AppThreads create() {
         expectCreated();
-        AppThreads prepared = new AppThreads(topology, config, context, logClient, listener(), restoreListener, server);
-        TaskBuilder.check(topology, config.serdes(), prepared.exchange() == Exchange.LOCAL);
-        prepared.open(standbyListener);
+        return new AppThreads(topology, config, context, logClient, listener(), restoreListener, server);
+    }
+
+    /** Does the part of the start that does not need the log. */
+    private void open(AppThreads created) {
+        created.open(standbyListener);
         logClient.retain();
-        return prepared;
     }
 
     private void onPrepared(@Nullable Throwable cause) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a topology for people and tools. {@code toString} returns the same text as Kafka Streams, which existing
- * viewers can read. Immutable.
+ * viewers can read. As in Kafka Streams, {@code equals} compares only the ids of the sub-topologies. Compare the texts or the
+ * nodes to find other differences. Immutable.
  *
  * <pre>{@code
  * System.out.println(topology.describe());
@@ -55,7 +56,8 @@ public interface TopologyDescription {
 
     /** Describes a node that reads topics. */
     interface Source extends Node {
-        /** Returns the names of the topics; empty if a pattern selects them. */
+        /** Returns the names of the topics, or null if a pattern selects them. */
+        @Nullable
         Set<String> topicSet();
 
         /** Returns the pattern that selects the topics, or null if they are listed by name. */

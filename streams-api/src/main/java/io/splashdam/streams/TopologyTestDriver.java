@@ -88,7 +88,9 @@ public class TopologyTestDriver implements Closeable {
     private static final BitSet NONE = new BitSet();
     private static final long CACHE_BYTES = 1 << 20;
 
-    private static final String APPLICATION = "test";
+    /** Kafka's default has this length, which counts for the limit of bytes in {@code suppress}. */
+    private static final String APPLICATION =
+            Artifact.IS_RELOCATED ? "dummy-topology-test-driver-app-id-1000000000" : "test";
 
     private final EngineConfig config;
     private final @Nullable TimestampExtractor defaultExtractor;

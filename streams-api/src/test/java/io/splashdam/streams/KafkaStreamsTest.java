@@ -7,20 +7,31 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.streams.errors.UnknownStateStoreException;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.state.HostInfo;
 import io.splashdam.streams.state.QueryableStoreTypes;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import io.splashdam.streams.state.ValueAndTimestamp;
 import java.lang.management.ManagementFactory;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.management.ObjectName;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What programs ask a running application under Kafka Streams' names: stores, who has a key, threads. */
 class KafkaStreamsTest {
+    private static final Serde<String> STRING = Serdes.String();
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final StoreQueryParameters<ReadOnlyKeyValueStore<String, Long>> COUNTS =
             StoreQueryParameters.fromNameAndType("counts", QueryableStoreTypes.keyValueStore());
@@ -53,6 +65,10 @@ class KafkaStreamsTest {
     }
 
     private KafkaStreams instance(int port) {
+        return instance(port, WordCountAppTest.wordCount());
+    }
+
+    private KafkaStreams instance(int port, Topology topology) {
         Properties properties = new Properties();
         properties.put(StreamsConfig.APPLICATION_ID_CONFIG, "word-count");
         properties.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
@@ -61,7 +77,7 @@ class KafkaStreamsTest {
                 StreamsConfig.STATE_DIR_CONFIG, temp.resolve("state" + port).toString());
         properties.put(StreamsConfig.CLIENT_ID_CONFIG, "client" + port);
         properties.put(StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, 1);
-        return new KafkaStreams(WordCountAppTest.wordCount(), properties);
+        return new KafkaStreams(topology, properties);
     }
 
     private static void awaitRunning(KafkaStreams... instances) {
@@ -111,6 +127,71 @@ class KafkaStreamsTest {
     }
 
     @Test
+    void aGlobalStoreHasItsKeysHereAndAnUnknownStoreNowhere() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.globalTable("counted", Consumed.with(STRING, STRING), Materialized.as("global"));
+        builder.stream("lines", Consumed.with(STRING, STRING));
+        try (KafkaStreams streams = instance(1, builder.build())) {
+            streams.start();
+            awaitRunning(streams);
+
+            assertThat(streams.queryMetadataForKey("global", "a", STRING.serializer()))
+                    .isEqualTo(new KeyQueryMetadata(new HostInfo("here", 1), Set.of(), -1));
+            assertThat(streams.queryMetadataForKey("none", "a", STRING.serializer()))
+                    .isNull();
+        }
+    }
+
+    @Test
+    void aMissingSerdeFailsItsTaskInsteadOfTheStart() throws Exception {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("lines");
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        try (KafkaStreams streams = instance(1, builder.build())) {
+            streams.setUncaughtExceptionHandler(cause -> {
+                failure.complete(cause);
+                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+            });
+
+            streams.start();
+
+            assertThat(failure).succeedsWithin(PATIENCE).asString().contains("has no key serde");
+        }
+    }
+
+    @Test
+    void aForeignKeyJoinFindsRowsThatAPartitionerHasPlaced() {
+        splashdam.client().createTopicIfAbsent("rows", 4, Map.of());
+        List<String> keys = List.of("a", "b", "c", "d", "e");
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", bootstrap), STRING.serializer(), STRING.serializer())) {
+            for (String key : keys) {
+                producer.send(new ProducerRecord<>("rows", 3, key, key));
+                producer.send(new ProducerRecord<>("lines", 1, key + key, key));
+            }
+        }
+        Set<String> joined = ConcurrentHashMap.newKeySet();
+        StreamsBuilder builder = new StreamsBuilder();
+        TableJoined<String, String> placed = TableJoined.with(
+                (topic, key, none, count) -> Optional.of(Set.of(1)),
+                (topic, key, none, count) -> Optional.of(Set.of(3)));
+        builder.table("lines", Consumed.with(STRING, STRING))
+                .join(
+                        builder.table("rows", Consumed.with(STRING, STRING)),
+                        (String value) -> value,
+                        (String line, String row) -> row,
+                        placed)
+                .toStream()
+                .filter((key, row) -> row != null)
+                .foreach((key, row) -> joined.add(row));
+        try (KafkaStreams streams = instance(1, builder.build())) {
+            streams.start();
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(joined).hasSameElementsAs(keys));
+        }
+    }
+
+    @Test
     void threadsComeAndGoWhileItRuns() throws Exception {
         try (KafkaStreams streams = instance(1)) {
             assertThat(streams.addStreamThread()).isEmpty();
@@ -145,6 +226,8 @@ class KafkaStreamsTest {
         assertThat(values(streams, "alive-stream-threads")).containsExactly(1);
         assertThat(values(streams, "state")).containsExactlyInAnyOrder(KafkaStreams.State.RUNNING, "RUNNING");
         assertThat(values(streams, "dropped-records-total")).hasSize(8).containsOnly(0.0);
+        assertThat(values(streams, "put-rate")).hasSize(4);
+        assertThat(values(streams, "size-all-mem-tables")).hasSize(4).doesNotContain(BigInteger.ZERO);
         double created = (Double) values(streams, "task-created-total").get(0);
         assertThat(values(streams, "task-closed-total")).containsExactly(created - 8);
         assertThat(streams.metrics().keySet())

@@ -12,7 +12,9 @@ import io.splashdam.streams.state.HostInfo;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
@@ -24,10 +26,11 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
         return hosts.stream().map(this::of).toList();
     }
 
-    /** Returns the instances that have an active partition of a store. All instances have a global store. */
+    /** Returns the instances that have an active or standby partition of a store. All instances have a global store. */
     public List<StreamsMetadata> having(String store) {
         return all().stream()
-                .filter(host -> host.stateStoreNames().contains(store))
+                .filter(host -> host.stateStoreNames().contains(store)
+                        || host.standbyStateStoreNames().contains(store))
                 .toList();
     }
 
@@ -41,7 +44,7 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
     }
 
     static HostInfo info(String server) {
-        return server.isEmpty() ? HostInfo.unavailable() : HostInfo.buildFromEndpoint(server);
+        return Objects.requireNonNullElse(HostInfo.buildFromEndpoint(server), HostInfo.unavailable());
     }
 
     private record Part(SubTopology of, boolean isGlobal) {}
@@ -75,9 +78,22 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the sub-topology that owns a store, or null if the store is global or unknown. */
-    @Nullable
-    public SubTopology partOf(String store) {
+    /**
+     * Returns the instances that have a key, or null if there is no such store.
+     *
+     * @param partition returns the partition of the key for a number of partitions
+     * @param ownServer the address of this instance, which has every key of a global store
+     */
+    public @Nullable KeyQueryMetadata ofKey(String store, IntUnaryOperator partition, String ownServer) {
+        SubTopology part = partOf(store);
+        if (part == null) {
+            return stores(Part::isGlobal).contains(store) ? new KeyQueryMetadata(info(ownServer), Set.of(), -1) : null;
+        }
+        int count = partitions(part);
+        return count == 0 ? KeyQueryMetadata.NOT_AVAILABLE : of(new TaskId(part.id(), partition.applyAsInt(count)));
+    }
+
+    private @Nullable SubTopology partOf(String store) {
         return topology.subTopologies().stream()
                 .filter(part ->
                         part.stores().stream().anyMatch(each -> each.name().equals(store)))
@@ -85,13 +101,13 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
                 .orElse(null);
     }
 
-    public int partitions(SubTopology part) {
+    private int partitions(SubTopology part) {
         return (int) layout.tasks().stream()
                 .filter(task -> task.subtopology() == part.id())
                 .count();
     }
 
-    public KeyQueryMetadata of(TaskId task) {
+    private KeyQueryMetadata of(TaskId task) {
         return new KeyQueryMetadata(
                 hosts.stream()
                         .filter(host -> host.active().contains(task))

@@ -383,6 +383,10 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
         return store;
     }
 
+    DslTable<K, V> withStoreName(String name) {
+        return new DslTable<>(graph, node, keySerde, valueSerde, name, origin);
+    }
+
     static <K, V> DslTable<K, V> of(KTable<K, V> table) {
         return (DslTable<K, V>) Objects.requireNonNull(table, "table cannot be null");
     }

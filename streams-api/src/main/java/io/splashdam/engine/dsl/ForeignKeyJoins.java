@@ -121,12 +121,14 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         String result = graph.name(named, "-result", OUTPUT);
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();
         String store = graph.storeName(materialized.named(), OUTPUT);
-        return graph.sourceTable(
+        KTable<K, R> joined = graph.sourceTable(
                 result,
                 resolve,
                 StoredTable.of(store, materialized, keys, materialized.valueSerde()),
                 materialized,
                 left.keySerde() != null ? left.keySerde() : graph.inherited(keys),
                 materialized.valueSerde());
+        // Kafka Streams also reports a generated name here, although its store may not exist.
+        return DslTable.of(joined).withStoreName(store);
     }
 }

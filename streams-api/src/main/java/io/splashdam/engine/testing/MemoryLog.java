@@ -199,7 +199,9 @@ public final class MemoryLog implements LogClient {
                     keyLength < 0 ? null : Arrays.copyOfRange(key, keyAt, keyAt + keyLength),
                     valueLength < 0 ? null : Arrays.copyOfRange(value, valueAt, valueAt + valueLength),
                     headers);
-            transaction.add(new TopicPartition(topic, partition), record, (long) keyLength + valueLength);
+            // A partitioner may rely on the number of partitions that its topic has in production.
+            transaction.add(
+                    new TopicPartition(topic, partition % partitionCount), record, (long) keyLength + valueLength);
         }
     }
 

@@ -91,6 +91,24 @@ final class KafkaStreamsDescription implements TopologyDescription {
             return new LinkedHashSet<>(successors);
         }
 
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Entry that && identity().equals(that.identity());
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode();
+        }
+
+        /** Returns what two equal nodes have in common. As in Kafka Streams, their successors may differ. */
+        private List<?> identity() {
+            return List.of(getClass(), name, details(), predecessors());
+        }
+
+        /** Returns the topics or stores of the node. */
+        abstract Object details();
+
         static String names(Set<Entry> entries) {
             return entries.isEmpty()
                     ? "none"
@@ -107,8 +125,14 @@ final class KafkaStreamsDescription implements TopologyDescription {
         }
 
         @Override
-        public Set<String> topicSet() {
-            return new TreeSet<>(source.topics());
+        public @Nullable Set<String> topicSet() {
+            return source.pattern() == null ? new TreeSet<>(source.topics()) : null;
+        }
+
+        @Override
+        Object details() {
+            Pattern pattern = source.pattern();
+            return pattern == null ? new TreeSet<>(source.topics()) : pattern.pattern();
         }
 
         @Override
@@ -118,8 +142,7 @@ final class KafkaStreamsDescription implements TopologyDescription {
 
         @Override
         public String toString() {
-            return "Source: " + name() + " (topics: " + (source.pattern() == null ? topicSet() : source.pattern())
-                    + ")\n      --> " + names(successors);
+            return "Source: " + name() + " (topics: " + details() + ")\n      --> " + names(successors);
         }
     }
 
@@ -135,6 +158,11 @@ final class KafkaStreamsDescription implements TopologyDescription {
         public Set<String> stores() {
             // The text prints the stores in the order of this set.
             return new HashSet<>(processor.stores());
+        }
+
+        @Override
+        Object details() {
+            return stores();
         }
 
         @Override
@@ -161,6 +189,11 @@ final class KafkaStreamsDescription implements TopologyDescription {
         public @Nullable TopicNameExtractor<?, ?> topicNameExtractor() {
             SinkTopicExtractor topics = sink.topicExtractor();
             return topics == null ? null : topics.given();
+        }
+
+        @Override
+        Object details() {
+            return Objects.requireNonNullElse(topicNameExtractor(), sink.topic());
         }
 
         @Override
@@ -237,6 +270,23 @@ final class KafkaStreamsDescription implements TopologyDescription {
     @Override
     public Set<GlobalStore> globalStores() {
         return globalStores;
+    }
+
+    /** Compares only the ids of the parts, as Kafka Streams does. Tests of libraries rely on that. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof KafkaStreamsDescription that && ids().equals(that.ids());
+    }
+
+    @Override
+    public int hashCode() {
+        return ids().hashCode();
+    }
+
+    private List<?> ids() {
+        return List.of(
+                subtopologies.stream().map(Subtopology::id).toList(),
+                globalStores.stream().map(GlobalStore::id).toList());
     }
 
     @Override

@@ -21,11 +21,14 @@ public class HostInfo {
     }
 
     /**
-     * Parses {@code host:port}, which may begin with a protocol.
+     * Parses {@code host:port}, which may begin with a protocol. Returns null if the text is null or blank.
      *
      * @throws ConfigException if the text has another form
      */
-    public static HostInfo buildFromEndpoint(String endPoint) {
+    public static @Nullable HostInfo buildFromEndpoint(@Nullable String endPoint) {
+        if (endPoint == null || endPoint.isBlank()) {
+            return null;
+        }
         String text = endPoint.replaceFirst("^[a-zA-Z][a-zA-Z0-9+.-]*://", "");
         int colon = text.lastIndexOf(':');
         try {

@@ -18,6 +18,8 @@ public final class DslPrograms {
         ConfigPrograms.observe(programs);
         WrapperPrograms.observe(programs);
         GlobalHandlerPrograms.observe(programs);
+        DefaultSerdePrograms.observe(programs);
+        LibraryPrograms.observe(programs);
         Map<String, List<String>> seen = new LinkedHashMap<>();
         programs.forEach((name, program) -> {
             try {

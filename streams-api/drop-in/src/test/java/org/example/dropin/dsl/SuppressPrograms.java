@@ -3,10 +3,14 @@ package org.example.dropin.dsl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.KTable;
@@ -91,6 +95,23 @@ final class SuppressPrograms {
                                 .toStream()
                                 .to("out"),
                         "a"));
+        programs.put("buffer limited in bytes without an application id", SuppressPrograms::withoutApplicationId);
+    }
+
+    /** The size of a buffered change includes the name of its repartition topic. */
+    private static List<String> withoutApplicationId() {
+        StreamsBuilder builder = new StreamsBuilder();
+        KTable<String, String> table = builder.table("a");
+        limited(table.groupBy((key, value) -> KeyValue.pair(value, key)).reduce(String::concat, (all, one) -> ""), 200)
+                .toStream()
+                .to("out");
+        Properties settings = Runs.settings();
+        settings.remove(StreamsConfig.APPLICATION_ID_CONFIG);
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build(), settings)) {
+            Runs.input(driver, "a").pipeInput("k", "one", 1);
+            Runs.input(driver, "a").pipeInput("k", "two", 2);
+            return Runs.output(driver, "out");
+        }
     }
 
     private static KTable<String, String> suppressed(StreamsBuilder builder, String topic) {
