@@ -8,6 +8,8 @@ import io.splashdam.engine.operator.WatermarkSource;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableSource;
 import io.splashdam.engine.processor.ProcessorWrapping;
+import io.splashdam.engine.serde.Codecs;
+import io.splashdam.engine.serde.InheritedSerde;
 import io.splashdam.engine.stores.AddedStore;
 import io.splashdam.engine.topology.EditableGraph;
 import io.splashdam.engine.topology.OperatorSpec;
@@ -309,7 +311,11 @@ public final class Graph {
      * write the same bytes, and therefore gets null.
      */
     <T> @Nullable Serde<T> inherited(@Nullable Serde<T> serde) {
-        return Relocation.IS_RELOCATED ? null : serde;
+        if (Relocation.IS_RELOCATED || serde == null) {
+            return null;
+        }
+        // A sink partitions windowed keys by a part of their bytes, so their serde cannot be replaced later.
+        return Codecs.windowBytes(serde) > 0 ? serde : new InheritedSerde<>(serde);
     }
 
     /**

@@ -49,6 +49,9 @@ public final class Codecs {
     }
 
     private static Codec<?> of(Serde<?> serde, Function<Serde<?>, Codec<?>> calling) {
+        if (serde instanceof InheritedSerde<?> inherited) {
+            return of(inherited.input(), calling);
+        }
         if (serde instanceof CodecSerde<?> codec) {
             return codec;
         }

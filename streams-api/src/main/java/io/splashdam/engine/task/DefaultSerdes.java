@@ -1,6 +1,7 @@
 package io.splashdam.engine.task;
 
 import io.splashdam.engine.serde.ConfiguredSerde;
+import io.splashdam.engine.serde.InheritedSerde;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Serde;
@@ -39,6 +40,16 @@ public record DefaultSerdes(
      */
     public Serde<?> value(String node, @Nullable Serde<?> chosen) {
         return present("value", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(value));
+    }
+
+    /** Returns the key serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
+    Serde<?> outputKey(String node, @Nullable Serde<?> chosen) {
+        return key(node, chosen instanceof InheritedSerde && key != null ? null : chosen);
+    }
+
+    /** Returns the value serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
+    Serde<?> outputValue(String node, @Nullable Serde<?> chosen) {
+        return value(node, chosen instanceof InheritedSerde && value != null ? null : chosen);
     }
 
     private static Serde<?> present(String what, String node, @Nullable Serde<?> serde) {

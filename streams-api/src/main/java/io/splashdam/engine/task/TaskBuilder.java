@@ -266,9 +266,10 @@ public final class TaskBuilder {
     }
 
     private Operator sink(SinkNode sink) {
+        DefaultSerdes serdes = environment.serdes();
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
-            Serde<?> keySerde = environment.serdes().key(sink.name(), sink.keySerde());
-            Serde<?> valueSerde = environment.serdes().value(sink.name(), sink.valueSerde());
+            Serde<?> keySerde = serdes.outputKey(sink.name(), sink.keySerde());
+            Serde<?> valueSerde = serdes.outputValue(sink.name(), sink.valueSerde());
             return new DynamicTopicSink(topics, topic -> {
                 RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
                 return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
@@ -281,8 +282,14 @@ public final class TaskBuilder {
         SinkTarget target = local != null
                 ? new LocalExchange(local)
                 : environment.outputs().topic(environment.logTopic().apply(topic));
-        RecordFormat format = format(sink.name(), topic, sink.keySerde(), sink.valueSerde());
-        return new TopicSink(sink, topic, target, format, policy, partition);
+        RecordFormat format = topology.isRepartition(topic)
+                ? format(sink.name(), topic, sink.keySerde(), sink.valueSerde())
+                : format(
+                        sink.name(),
+                        topic,
+                        serdes.outputKey(sink.name(), sink.keySerde()),
+                        serdes.outputValue(sink.name(), sink.valueSerde()));
+        return new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
     }
 
     /** Returns true if no operator behind a repartition topic reads values. */
