@@ -446,6 +446,7 @@
       <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
       <modules>
         <module>streams-api/drop-in/frameworks/avro</module>
+        <module>streams-api/drop-in/frameworks/boot3</module>
         <module>streams-api/drop-in/frameworks/cloud-stream</module>
         <module>streams-api/drop-in/frameworks/quarkus</module>
       </modules>

@@ -53,6 +53,23 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><splashdam.version>${project.version}</splashdam.version></systemPropertyVariables></configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For OtherClientsTest. -->
+            <id>old-clients</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.3.version}</version><destFileName>kafka-clients-3.jar</destFileName></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
   <profiles>
@@ -69,6 +86,10 @@
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
         <dependency>
+          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-boot3</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
           <groupId>io.splashdam.foreign</groupId><artifactId>foreign-cloud-stream</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
@@ -80,7 +101,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- For LibrariesTest. -->
+            <!-- For LibrariesTest, ScalaSuiteTest and OtherClientsTest. -->
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
@@ -90,8 +111,27 @@
                   <artifactItems>
                     <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-scala_2.13</artifactId><version>${kafka.examples.version}</version></artifactItem>
                     <artifactItem><groupId>com.bakdata.fluent-kafka-streams-tests</groupId><artifactId>fluent-kafka-streams-tests</artifactId><version>3.5.1</version></artifactItem>
+                    <artifactItem><groupId>com.bakdata.kafka</groupId><artifactId>kafka-streams-utils</artifactId><version>1.3.1</version></artifactItem>
+                    <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.34.0</version><destFileName>opentelemetry-javaagent.jar</destFileName></artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>scala-suite</id>
+                <phase>generate-test-resources</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-scala_2.13</artifactId><version>${kafka.examples.version}</version></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-scala_2.13</artifactId><version>${kafka.examples.version}</version><classifier>test</classifier></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.examples.version}</version></artifactItem>
+                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.examples.version}</version><classifier>test</classifier></artifactItem>
+                    <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></artifactItem>
+                    <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.13.4</version></artifactItem>
+                  </artifactItems>
+                  <stripVersion>true</stripVersion>
+                  <outputDirectory>${project.build.directory}/scala</outputDirectory>
                 </configuration>
               </execution>
             </executions>

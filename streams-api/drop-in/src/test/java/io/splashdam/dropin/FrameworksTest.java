@@ -61,6 +61,14 @@ class FrameworksTest {
     }
 
     @Test
+    void springBoot3() throws Exception {
+        String output = countWords(
+                jars("boot3", Library.SPLASHDAM), MAIN, "--spring.kafka.bootstrap-servers=" + topics.bootstrap());
+
+        assertThat(output).contains("Kafka version: 3.9", "store: 2", "meters of stores: true");
+    }
+
+    @Test
     void quarkus() throws Exception {
         Path application = PROJECTS.resolve("quarkus/target/quarkus-app");
         assertThat(application.resolve("lib/main"))

@@ -33,6 +33,8 @@ class LibrariesTest {
     @CsvSource({
         "target/libraries, kafka-streams-scala*",
         "target/libraries, fluent-kafka-streams-tests*",
+        "target/libraries, kafka-streams-utils*",
+        "frameworks/boot3/target/lib, spring-kafka*",
         "frameworks/cloud-stream/target/lib, spring-kafka*",
         "frameworks/cloud-stream/target/lib, spring-cloud-stream-binder-kafka-streams*",
         "frameworks/cloud-stream/target/lib, micrometer-core*",

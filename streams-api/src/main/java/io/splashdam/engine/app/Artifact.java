@@ -1,5 +1,6 @@
 package io.splashdam.engine.app;
 
+import io.splashdam.engine.kafka.ClientVersion;
 import io.splashdam.engine.topology.Relocation;
 import io.splashdam.streams.errors.StreamsException;
 import java.io.IOException;
@@ -32,9 +33,6 @@ public final class Artifact {
     /** Only our version file contains this property. */
     private static final String MARKER = "splashdam.version";
 
-    /** A class that is used and was added in kafka-clients 4.1. */
-    private static final String CLASS_OF_NEW_CLIENTS = "org.apache.kafka.clients.consumer.CloseOptions";
-
     private Artifact() {}
 
     /** Holds the defaults that differ between the artifacts. */
@@ -47,17 +45,14 @@ public final class Artifact {
      *     itself
      */
     public static void checkClassPath() {
-        ClassLoader loader = Artifact.class.getClassLoader();
-        try {
-            Class.forName(CLASS_OF_NEW_CLIENTS, false, loader);
-        } catch (ClassNotFoundException e) {
-            throw new StreamsException("The version of kafka-clients is too old; expected 4.1 or newer", e);
+        if (!ClientVersion.IS_SUPPORTED) {
+            throw new StreamsException("The version of kafka-clients is too old; expected 3.9 or newer");
         }
         if (!IS_RELOCATED) {
             return;
         }
         try {
-            for (URL file : Collections.list(loader.getResources(VERSION_FILE))) {
+            for (URL file : Collections.list(Artifact.class.getClassLoader().getResources(VERSION_FILE))) {
                 expectOurs(file);
             }
         } catch (IOException e) {

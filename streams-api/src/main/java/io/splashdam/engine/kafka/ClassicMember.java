@@ -16,7 +16,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupAssignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupSubscription;
@@ -185,9 +184,19 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
         return hasGroupShutDown;
     }
 
+    @Override
+    public void leave() {
+        if (ClientVersion.IS_CURRENT) {
+            super.leave();
+        } else {
+            close(consumer());
+            cluster.removeMember(applicationId, instanceId, LEAVE_TIMEOUT);
+        }
+    }
+
     /** Does not leave the group, so that a restarted application can continue within the session timeout. */
     @Override
     void close(Consumer<Object, Object> open) {
-        close(open, GroupMembershipOperation.REMAIN_IN_GROUP, Duration.ZERO);
+        closeOnce(() -> ClientVersion.close(open, Duration.ZERO));
     }
 }

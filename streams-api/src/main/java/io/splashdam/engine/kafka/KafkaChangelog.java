@@ -156,6 +156,6 @@ final class KafkaChangelog implements ChangelogReader {
 
     @Override
     public void close() {
-        consumer.close(org.apache.kafka.clients.consumer.CloseOptions.timeout(CLOSE_TIMEOUT));
+        ClientVersion.close(consumer, CLOSE_TIMEOUT);
     }
 }

@@ -13,6 +13,7 @@ import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.GroupProtocol;
 import java.lang.reflect.Constructor;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,9 +30,11 @@ import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -144,6 +147,15 @@ public final class KafkaCluster implements LogClient {
     @Override
     public LogClient withSettings(Map<String, ?> ofApplication) {
         return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), nodeId, readers);
+    }
+
+    /** Removes a static member from its group. If this fails, its session expires. */
+    void removeMember(String group, String instanceId, Duration timeout) {
+        var options = new RemoveMembersFromConsumerGroupOptions(Set.of(new MemberToRemove(instanceId)));
+        admin.tryCall(
+                "leaving group " + group,
+                timeout,
+                client -> client.removeMembersFromConsumerGroup(group, options).all());
     }
 
     @Override

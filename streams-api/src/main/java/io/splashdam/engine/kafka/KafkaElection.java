@@ -83,8 +83,11 @@ final class KafkaElection implements Election {
                 }
                 consumer.poll(POLL);
             }
-            consumer.close(CloseOptions.timeout(LEAVE_TIMEOUT)
-                    .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+            // With older clients, the others wait until the session has expired.
+            if (ClientVersion.IS_CURRENT) {
+                consumer.close(CloseOptions.timeout(LEAVE_TIMEOUT)
+                        .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+            }
         }
     }
 

@@ -201,10 +201,14 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
 
     /** Closes the consumer unless it is closed. */
     void close(Consumer<Object, Object> open, GroupMembershipOperation operation, Duration timeout) {
+        closeOnce(() -> open.close(CloseOptions.timeout(timeout).withGroupMembershipOperation(operation)));
+    }
+
+    void closeOnce(Runnable closing) {
         listener = null;
         if (!isClosed) {
             isClosed = true;
-            open.close(CloseOptions.timeout(timeout).withGroupMembershipOperation(operation));
+            closing.run();
         }
     }
 }

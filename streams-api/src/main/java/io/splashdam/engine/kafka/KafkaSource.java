@@ -194,7 +194,7 @@ class KafkaSource implements RecordSource {
     private void fetch(long timeoutMs) {
         try {
             ConsumerRecords<Object, Object> polled = consumer().poll(Duration.ofMillis(timeoutMs));
-            if (isIntercepted) {
+            if (isIntercepted || !ClientVersion.IS_CURRENT) {
                 addIntercepted(polled);
             } else {
                 // Includes partitions whose position has only advanced past a transaction marker.
@@ -405,6 +405,6 @@ class KafkaSource implements RecordSource {
     }
 
     void close(Consumer<Object, Object> open) {
-        open.close(org.apache.kafka.clients.consumer.CloseOptions.timeout(CLOSE_TIMEOUT));
+        ClientVersion.close(open, CLOSE_TIMEOUT);
     }
 }

@@ -186,6 +186,17 @@ final class SharedAdminClient {
         });
     }
 
+    /** Sends a request once, and waits for a limited time. A failure is only logged. */
+    void tryCall(String what, Duration timeout, Function<Admin, KafkaFuture<?>> call) {
+        try {
+            call.apply(client()).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            log.info("Kafka at {}: {} failed: {}", settings.bootstrap(), what, e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Registers a user, which must call {@link #close} later. */
     synchronized void retain() {
         users++;

@@ -7,6 +7,8 @@ import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,6 +261,22 @@ public interface KStream<K, V> {
      * @param named the name of the operator
      */
     BranchedKStream<K, V> split(Named named);
+
+    /**
+     * Returns a stream for each predicate. A record goes to the first one that accepts it.
+     *
+     * @deprecated Use {@link #split()}. Kafka Streams 4 lacks this method, but Spring Boot 3 calls it.
+     */
+    @Deprecated
+    @SuppressWarnings("unchecked") // The API of Kafka Streams 3 has generic arrays.
+    default KStream<K, V>[] branch(Predicate<? super K, ? super V>... predicates) {
+        List<KStream<K, V>> branches = new ArrayList<>();
+        BranchedKStream<K, V> split = split();
+        for (Predicate<? super K, ? super V> predicate : predicates) {
+            split.branch(predicate, Branched.withConsumer(branches::add));
+        }
+        return (KStream<K, V>[]) branches.toArray(new KStream<?, ?>[0]);
+    }
 
     /**
      * Prints each record, and ends the stream.
