@@ -3,6 +3,7 @@ package io.splashdam.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.RecordBatch;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.engine.serde.StandardCodecs;
@@ -61,8 +62,12 @@ class BatchDecoderTest {
 
             for (int row = 0; row < records.count(); row++) {
                 found.add((batch.baseOffset() + records.origin(row)) + ":"
-                        + records.keys().field(row, StandardCodecs.STRING).get() + "="
-                        + records.values().field(row, StandardCodecs.STRING).get()
+                        + records.keys()
+                                .wrap(row, StandardCodecs.STRING, Field.reusable())
+                                .get() + "="
+                        + records.values()
+                                .wrap(row, StandardCodecs.STRING, Field.reusable())
+                                .get()
                         + records.headers(row).size());
                 assertThat(records.timestampMs(row)).isEqualTo(batch.baseOffset() + records.origin(row));
             }

@@ -1,6 +1,5 @@
 package io.splashdam.engine.dsl;
 
-import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Row;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Shows users' functions about times, topics and partitions to sources and sinks. */
 @SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
 public final class UserChoices {
-    private static final Origin NO_ORIGIN = Origin.at(new TopicPartition("", -1), Origin.NO_OFFSET);
 
     private UserChoices() {}
 
@@ -90,7 +88,7 @@ public final class UserChoices {
         return new RowTopicExtractor() {
             @Override
             public String topic(Row row) {
-                Origin origin = row.origin() != null ? row.origin() : NO_ORIGIN;
+                Origin origin = row.origin() != null ? row.origin() : Origin.unknown();
                 return choose.extract(
                         row.key().get(),
                         row.value().get(),

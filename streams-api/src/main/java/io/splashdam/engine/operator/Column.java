@@ -83,9 +83,9 @@ public final class Column {
         }
     }
 
-    /** Returns a row as a field that refers to the column's bytes. */
-    public Field field(int row, Codec<?> codec) {
-        return Field.of(bytes(), at[row], length[row], codec);
+    /** Makes a reusable field refer to a row. */
+    public Field wrap(int row, Codec<?> codec, Field reusable) {
+        return reusable.wrap(bytes(), at[row], length[row], codec);
     }
 
     /** Returns true if the row is null. */

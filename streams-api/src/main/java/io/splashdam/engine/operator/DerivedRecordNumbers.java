@@ -22,17 +22,19 @@ public final class DerivedRecordNumbers {
     public static final String FIRST = "0";
 
     private @Nullable Origin lastOrigin;
+    private long lastOffset;
     private int last;
 
     /** Returns the number of the next record among those with the same input offset. */
-    // An input record that is processed again has an equal origin, whose numbers begin at 0 again.
+    // A record that is retried has a new origin with the same offset, whose numbers begin at 0 again.
     @SuppressWarnings("ReferenceEquality")
     public String next(Row in) {
         Origin origin = in.origin();
         if (origin == null || !origin.hasRecord()) {
             return FIRST;
         }
-        last = origin == lastOrigin && origin.offset() != Origin.NO_OFFSET ? last + 1 : 0;
+        last = origin == lastOrigin && origin.offset() == lastOffset && lastOffset != Origin.NO_OFFSET ? last + 1 : 0;
+        lastOffset = origin.offset();
         lastOrigin = origin;
         return origin.number().isEmpty() ? Integer.toString(last) : origin.number() + "-" + last;
     }

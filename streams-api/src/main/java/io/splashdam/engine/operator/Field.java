@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * The key or a value of a {@link Row}: an object, bytes with their codec, or null. Bytes are deserialized when the object
  * is requested for the first time, so bytes that no function reads are only copied.
  *
- * <p>Owned by the task's thread. Bytes that are not copied are valid until the receiving operator returns.
+ * <p>Owned by the task's thread. A field is valid until the receiving operator returns, unless it is {@linkplain #copy copied}.
  */
 public final class Field {
     private static final byte[] NO_BYTES = {};
     /** An absent key or value. */
     public static final Field NULL = new Field(null, null, 0, -1, null);
 
-    private final byte[] bytes;
-    private final int at;
-    private final int length;
+    private byte[] bytes;
+    private int at;
+    private int length;
 
     /** Null if there are no bytes, or if they may differ from the object because a function can have changed it. */
     private @Nullable Codec<?> codec;
@@ -54,9 +54,32 @@ public final class Field {
         return length < 0 ? NULL : of(Arrays.copyOfRange(bytes, at, at + length), codec);
     }
 
+    /** Returns a field that its creator reuses with {@link #wrap}, so that it allocates nothing for each record. */
+    public static Field reusable() {
+        return new Field(null, null, 0, -1, null);
+    }
+
+    /** Makes a {@link #reusable} field refer to a part of an array. It is null if the length is negative. */
+    // References are written only if they change, because the garbage collector has to track each write.
+    @SuppressWarnings("ReferenceEquality")
+    public Field wrap(byte[] array, int from, int count, Codec<?> reader) {
+        if (bytes != array) {
+            bytes = array;
+        }
+        if (count < 0) {
+            codec = null;
+        } else if (codec != reader) {
+            codec = reader;
+        }
+        object = null;
+        at = from;
+        length = Math.max(-1, count);
+        return this;
+    }
+
     /** Returns an equal field that stays valid after the operator has returned. */
     public Field copy() {
-        return length < 0 ? this : new Field(object, copyOfBytes(), 0, length, codec);
+        return new Field(object, copyOfBytes(), 0, length, codec);
     }
 
     /** Returns true if the field is null. Does not deserialize it. */

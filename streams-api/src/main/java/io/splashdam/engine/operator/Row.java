@@ -7,16 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record on its way from one operator to the next.
  *
- * <p>Owned by the task's thread. Only the headers can change, so that a processor's siblings see its changes, as in Kafka
- * Streams.
+ * <p>Owned by the task's thread. A row is valid until the receiving operator returns, because its sender may {@linkplain #reuse reuse} it.
  */
 public final class Row {
     private final Field key;
     private final Field value;
     private final @Nullable Field oldValue;
-    private final long timestampMs;
-    private final @Nullable Origin origin;
     private final boolean isSuperseded;
+    private long timestampMs;
+    private @Nullable Origin origin;
     private List<Header> headers;
 
     /** Creates a record of a stream. {@code origin} is null if no input record has caused it, as in a punctuation. */
@@ -73,8 +72,28 @@ public final class Row {
         return headers;
     }
 
+    /** Changes the headers, also for the operators that receive this row later. */
     public void setHeaders(List<Header> changed) {
         headers = changed;
+    }
+
+    /** Returns a row with {@linkplain Field#reusable reusable} fields, for a sender that has many records to pass on. */
+    public static Row reusable() {
+        return new Row(Field.reusable(), Field.reusable(), 0, List.of(), null);
+    }
+
+    /** Completes the next record of a {@link #reusable} row, whose key and value the caller has wrapped. */
+    // References are written only if they change, because the garbage collector has to track each write.
+    @SuppressWarnings("ReferenceEquality")
+    public Row reuse(long nextTimestampMs, List<Header> nextHeaders, @Nullable Origin nextOrigin) {
+        timestampMs = nextTimestampMs;
+        if (headers != nextHeaders) {
+            headers = nextHeaders;
+        }
+        if (origin != nextOrigin) {
+            origin = nextOrigin;
+        }
+        return this;
     }
 
     /** Returns the input record that has caused this one, or null if there is none. */

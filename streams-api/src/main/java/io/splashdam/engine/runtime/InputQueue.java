@@ -7,7 +7,6 @@ import io.splashdam.engine.task.Task;
 import io.splashdam.engine.task.TaskInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +22,8 @@ final class InputQueue {
     private final Deque<Part> parts = new ArrayDeque<>();
     private @Nullable Worker worker;
 
-    /** The part of the next record. Null if no record has been read. */
-    private @Nullable Part current;
+    /** True if the record at {@link #index} of the first part has been read. */
+    private boolean isRead;
 
     private int index;
     private long nextTimestampMs;
@@ -128,7 +127,7 @@ final class InputQueue {
 
     /** Returns true if a record can be processed, and reads it. False if the queue is empty or waits for its worker. */
     boolean hasNext() {
-        return current != null || readNext();
+        return isRead || readNext();
     }
 
     private boolean readNext() {
@@ -136,7 +135,7 @@ final class InputQueue {
             index = Math.max(index, part.from());
             if (index < part.to()) {
                 nextTimestampMs = part.read(index);
-                current = part;
+                isRead = true;
                 return true;
             }
             // A batch without records only advances the offset, for example past a transaction marker.
@@ -171,9 +170,9 @@ final class InputQueue {
 
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
-        Part part = Objects.requireNonNull(current);
+        Part part = parts.element();
         int processed = index++;
-        current = null;
+        isRead = false;
         partitionTimeMs = Math.max(partitionTimeMs, nextTimestampMs);
         progress.add(part.batch().offset(processed), nextTimestampMs);
         progress.advance(part.batch().offset(index));

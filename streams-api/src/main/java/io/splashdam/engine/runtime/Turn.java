@@ -1,7 +1,6 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.operator.TaskThread;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the work that a thread does before it returns to its loop, where it commits, polls and closes. A turn is over after
@@ -13,9 +12,10 @@ final class Turn implements TaskThread {
     static final long DURATION_MS = 10;
 
     private final WakeupSignal signal = new WakeupSignal();
+    private final Alarm alarm = new Alarm();
     private WorkLimit cacheLimit = new WorkLimit(Long.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
     private boolean isTimed;
-    private long endNs;
+
     private int cachedChanges;
 
     /** Sets the limit of cached changes, and a callback that wakes up the thread. */
@@ -26,12 +26,14 @@ final class Turn implements TaskThread {
     }
 
     void begin() {
-        endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DURATION_MS);
+        if (isTimed) {
+            alarm.set();
+        }
     }
 
     @Override
     public boolean isTurnOver() {
-        return isTimed && (cacheRoom() <= 0 || System.nanoTime() - endNs >= 0);
+        return isTimed && (cacheRoom() <= 0 || alarm.hasExpired());
     }
 
     @Override

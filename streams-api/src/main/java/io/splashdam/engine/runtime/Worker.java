@@ -5,7 +5,6 @@ import io.splashdam.engine.task.Task;
 import io.splashdam.engine.task.TaskInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +24,7 @@ final class Worker {
     private final Workers workers;
     private final Task task;
     private final TaskInput input;
+    private final Alarm alarm = new Alarm();
     private final Deque<SourceBatch> batches = new ArrayDeque<>();
     private final Deque<ComputedPart> computed = new ArrayDeque<>();
 
@@ -105,9 +105,9 @@ final class Worker {
         /** Processes records for the length of a turn, or until their results are too many. */
         ComputedPart compute() {
             task.collectInto(results);
-            long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Turn.DURATION_MS);
+            alarm.set();
             try {
-                while (to < batch.records().count() && hasRoom() && (to == from || System.nanoTime() - endNs < 0)) {
+                while (to < batch.records().count() && hasRoom() && (to == from || !alarm.hasExpired())) {
                     int index = to++;
                     timestampsMs[index - from] =
                             input.read(batch.records(), index, batch.partition(), batch.offset(index));

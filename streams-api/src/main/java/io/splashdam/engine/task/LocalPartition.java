@@ -26,6 +26,7 @@ public final class LocalPartition {
     private @Nullable TopicPartition[] read = new TopicPartition[1];
     private long[] readOffsets = new long[1];
 
+    private long pendingBytes;
     private @Nullable TaskInput reader;
 
     LocalPartition(LocalPartitions all, int index, TopicPartition partition) {
@@ -40,28 +41,36 @@ public final class LocalPartition {
     }
 
     void add(Row serialized) {
-        long beforeBytes = pending.sizeBytes();
+
         pending.add(serialized);
         Origin origin = serialized.origin();
-        onAdded(beforeBytes, origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
+        onAdded(origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
     }
 
     void add(RecordBatch from, int row, TopicPartition readFrom, long readOffset) {
-        long beforeBytes = pending.sizeBytes();
+
         pending.add(from, row);
-        onAdded(beforeBytes, readFrom, readOffset);
+        onAdded(readFrom, readOffset);
     }
 
-    private void onAdded(long beforeBytes, @Nullable TopicPartition readFrom, long readOffset) {
+    // References are written only if they change, because the garbage collector has to track each write.
+    @SuppressWarnings("ReferenceEquality")
+    private void onAdded(@Nullable TopicPartition readFrom, long readOffset) {
         int row = pending.count() - 1;
         if (row == read.length) {
             read = Arrays.copyOf(read, 2 * row);
             readOffsets = Arrays.copyOf(readOffsets, 2 * row);
         }
-        read[row] = readFrom;
+        if (read[row] != readFrom) {
+            read[row] = readFrom;
+        }
         readOffsets[row] = readOffset;
         long bytes = pending.sizeBytes();
-        all.onAdded(index, bytes - beforeBytes);
+        if (row == 0) {
+            all.onFilled(index);
+        }
+        all.onAdded(bytes - pendingBytes);
+        pendingBytes = bytes;
         if (bytes > MAX_BYTES) {
             deliver();
         }
@@ -80,6 +89,7 @@ public final class LocalPartition {
             }
         } finally {
             pending.clear();
+            pendingBytes = 0;
         }
     }
 }

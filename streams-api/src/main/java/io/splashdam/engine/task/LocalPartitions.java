@@ -37,8 +37,11 @@ public final class LocalPartitions {
         return byTopic.get(topic);
     }
 
-    void onAdded(int index, long addedBytes) {
+    void onFilled(int index) {
         filled.set(index);
+    }
+
+    void onAdded(long addedBytes) {
         count++;
         bytes += addedBytes;
     }

@@ -1,14 +1,11 @@
 package io.splashdam.engine.task;
 
-import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 
 /** The serde of values that a {@link LocalExchange} did not copy. Such a value is present but cannot be read. */
 enum OmittedValueSerde implements Codec<Object> {
     INSTANCE;
-
-    static final Field PRESENT = Field.of(new byte[0], INSTANCE);
 
     @Override
     public void serialize(Object value, ByteSink into) {}

@@ -46,7 +46,12 @@ public final class TaskInput {
     /** False if keys and values are deserialized only when an operator needs them. */
     private final boolean isEager;
 
-    /** The record that has been read. Null if it is to be dropped. */
+    /** The record that has been read, as it is in its batch. */
+    private final Row raw = Row.reusable();
+
+    private final Origin origin = Origin.unknown().withRecord(raw.key(), raw.value());
+
+    /** The same record as the operators receive it. Null if it is to be dropped. */
     private @Nullable Row next;
 
     /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
@@ -92,24 +97,25 @@ public final class TaskInput {
             int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
             output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
         }
-        Field key = batch.keys().field(index, format.key());
-        Field value = batch.values().field(index, format.value());
-        Origin origin = new Origin(partition, read, readOffset, key, value, "");
-        Row raw = new Row(key, value, batch.timestampMs(index), batch.headers(index), origin);
+        batch.keys().wrap(index, format.key(), raw.key());
+        batch.values().wrap(index, format.value(), raw.value());
+        raw.reuse(batch.timestampMs(index), batch.headers(index), origin.moveTo(partition, read, readOffset));
         Row row;
         try {
-            row = prepare(raw, origin);
+            row = prepare();
         } catch (RuntimeException e) {
             failure = e;
             next = raw;
             return Math.max(0, partitionTimeMs);
         }
-        next = row;
+        if (next != row) {
+            next = row;
+        }
         return row == null ? TaskProgress.NONE : row.timestampMs();
     }
 
     /** Returns a record with its objects and its timestamp, or null if it is to be dropped. */
-    private @Nullable Row prepare(Row raw, Origin origin) {
+    private @Nullable Row prepare() {
         if (format.hasChanges() && raw.value().isNull()) {
             // A change always has a value. Records without one were written by someone else.
             return null;
@@ -172,13 +178,12 @@ public final class TaskInput {
      */
     public void process() {
         Row row = next;
-        next = null;
         if (row == null) {
             progress.recordDropped();
         } else if (failure != null) {
             RuntimeException cause = failure;
             failure = null;
-            reject(row, cause);
+            reject(cause);
         } else {
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
             progress.advanceStreamTime(row.timestampMs());
@@ -189,7 +194,7 @@ public final class TaskInput {
         }
     }
 
-    private void reject(Row raw, RuntimeException cause) {
+    private void reject(RuntimeException cause) {
         // Kafka Streams has no handler for the exceptions of a timestamp extractor.
         boolean isOfExtractor = extractor != null && !Relocation.IS_RELOCATED && !OperatorFailureHandler.isFatal(cause);
         if (!(cause instanceof UnreadableRecord) && !isOfExtractor) {

@@ -42,6 +42,7 @@ final class TopicSink implements Operator {
     private final ChangeCodec changes = new ChangeCodec();
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
+    private final Row out = Row.reusable();
     private long bytesWithoutKey;
 
     /** @param taskPartition the partition of the task, at which the records without a key begin */
@@ -72,8 +73,7 @@ final class TopicSink implements Operator {
 
     @Override
     public void process(Row in) {
-        Row out = format.hasChanges() && !ChangeCodec.isChange(in) ? null : serialize(in);
-        if (out == null || !isAccepted(in, out)) {
+        if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in) || !isAccepted(in, out)) {
             return;
         }
         int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, target.partitionCount());
@@ -94,46 +94,46 @@ final class TopicSink implements Operator {
         }
     }
 
-    /** Returns the record as bytes, with the headers that the serdes have added. Null if it is to be skipped. */
-    private @Nullable Row serialize(Row in) {
+    /** Fills {@link #out} with bytes, and the headers that the serdes have added. Returns false to skip the record. */
+    private boolean serialize(Row in) {
         Headers headers = usesHeaders ? new RecordHeaders(in.headers()) : null;
         if (usesHeaders) {
             format.key().setHeaders(headers);
             format.value().setHeaders(headers);
         }
-        Field keyBytes = null;
+        SerializationExceptionOrigin side = SerializationExceptionOrigin.KEY;
         try {
-            keyBytes = serialize(in.key(), format.key(), key);
-            Field valueBytes = serializeValue(in);
-            List<Header> written = headers == null ? in.headers() : List.of(headers.toArray());
-            return new Row(keyBytes, valueBytes, in.timestampMs(), written, in.origin());
+            serialize(in.key(), format.key(), key, out.key());
+            side = SerializationExceptionOrigin.VALUE;
+            serializeValue(in);
         } catch (RuntimeException e) {
-            SerializationExceptionOrigin side =
-                    keyBytes == null ? SerializationExceptionOrigin.KEY : SerializationExceptionOrigin.VALUE;
             policy.handleUnserializable(node.name(), topic, in, e, side);
-            return null;
+            return false;
         }
+        out.reuse(in.timestampMs(), headers == null ? in.headers() : List.of(headers.toArray()), in.origin());
+        return true;
     }
 
-    private Field serializeValue(Row in) {
+    private void serializeValue(Row in) {
         if (!format.hasValues()) {
-            return in.value().isNull() ? Field.NULL : OmittedValueSerde.PRESENT;
+            out.value().wrap(value.array(), 0, in.value().isNull() ? -1 : 0, format.value());
+        } else if (format.hasChanges()) {
+            value.clear();
+            changes.encode(in, format.value(), value);
+            out.value().wrap(value.array(), 0, value.size(), format.value());
+        } else {
+            serialize(in.value(), format.value(), value, out.value());
         }
-        if (!format.hasChanges()) {
-            return serialize(in.value(), format.value(), value);
-        }
-        value.clear();
-        changes.encode(in, format.value(), value);
-        return Field.of(value.array(), 0, value.size(), format.value());
     }
 
-    private static Field serialize(Field field, Codec<?> codec, ByteSink buffer) {
-        if (!codec.convertsNull()) {
-            return field.isNull() ? Field.NULL : field.serialized(codec, buffer);
+    private static void serialize(Field field, Codec<?> codec, ByteSink buffer, Field into) {
+        if (field.hasBytes(codec)) {
+            into.wrap(field.bytes(), field.at(), field.length(), codec);
+            return;
         }
         buffer.clear();
         boolean hasBytes = SerdeMismatch.writeNullable(codec, field.get(), buffer);
-        return hasBytes ? Field.of(buffer.array(), 0, buffer.size(), codec) : Field.NULL;
+        into.wrap(buffer.array(), 0, hasBytes ? buffer.size() : -1, codec);
     }
 
     /** Returns false if the topic would reject the record, and the exception handler skips it. */

@@ -31,6 +31,7 @@ public final class CachedChanges {
     private final Map<Integer, List<Header>> headers = new HashMap<>();
     private final Map<Integer, Long> deletedAtMs = new HashMap<>();
     private final BitSet written = new BitSet();
+    private final Origin flushed = Origin.unknown();
 
     // A log of the writes since the last commit, which is compacted when it is full.
     private int[] slots = new int[FIRST_WRITES];
@@ -58,13 +59,18 @@ public final class CachedChanges {
     }
 
     /** Notes that a record has written a slot. */
+    // References are written only if they change, because the garbage collector has to track each write.
+    @SuppressWarnings("ReferenceEquality")
     public void onWrite(int slot, Row in) {
         if (count == slots.length) {
             makeRoom();
         }
         Origin origin = in.origin();
         slots[count] = slot;
-        partitions[count] = origin == null ? null : origin.partition();
+        TopicPartition partition = origin == null ? null : origin.partition();
+        if (partitions[count] != partition) {
+            partitions[count] = partition;
+        }
         offsets[count++] = origin == null ? Origin.NO_OFFSET : origin.offset();
         if (!in.headers().isEmpty()) {
             headers.put(slot, in.headers());
@@ -135,7 +141,7 @@ public final class CachedChanges {
             TopicPartition partition = partitions[i];
             receiver.accept(
                     slots[i],
-                    partition == null ? null : Origin.at(partition, offsets[i]),
+                    partition == null ? null : flushed.moveTo(partition, offsets[i] < 0 ? null : partition, offsets[i]),
                     headers.isEmpty() ? List.of() : headers.getOrDefault(slots[i], List.of()));
         }
         headers.clear();

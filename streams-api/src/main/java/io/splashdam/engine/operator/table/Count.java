@@ -6,6 +6,8 @@ import io.splashdam.engine.operator.Operator;
 import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Row;
+import io.splashdam.engine.serde.StandardCodecs;
+import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 
 /**
@@ -14,6 +16,8 @@ import io.splashdam.state.KeyValueStore;
 public final class Count implements Operator {
 
     private final TableState state;
+    private final ByteSink counter = new ByteSink(Long.BYTES);
+    private final Field next = Field.reusable();
 
     private Count(TableState state) {
         this.state = state;
@@ -44,7 +48,9 @@ public final class Count implements Operator {
         int slot = state.slot(in, true);
         if (slot != TableState.DROPPED) {
             long timestampMs = Math.max(in.timestampMs(), state.timestampMs(slot, Long.MIN_VALUE));
-            Field next = Field.of(count(state.store(), slot) + 1);
+            counter.clear();
+            counter.writeLong(count(state.store(), slot) + 1);
+            next.wrap(counter.array(), 0, Long.BYTES, StandardCodecs.LONG);
             state.update(slot, in, next, state.oldValue(slot, 0L), timestampMs);
         }
     }

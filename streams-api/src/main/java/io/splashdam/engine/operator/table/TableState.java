@@ -61,6 +61,7 @@ public final class TableState {
     private final CachedChanges cached;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
+    private final Row flushed = Row.reusable();
     private long streamTimeMs = Long.MIN_VALUE;
 
     TableState(OperatorContext context, AggregateStore store, TableRequirements requirements) {
@@ -255,15 +256,25 @@ public final class TableState {
             // The value was added and deleted since the last commit.
             return;
         }
-        Field old = isOldValueSent ? committedValue(store, slot, TIMESTAMP_BYTES, valueSerde) : null;
+
         // The deletion of an expired row has no record, so stream time is used.
         long timestampMs = isPresent ? timestampMs(slot, 0) : cached.deletedAtMs(slot, streamTimeMs);
-        output.forward(new Row(copyOfKey(slot), copyOfValue(slot), old, timestampMs, headers, origin, false));
+        flushed.key().wrap(store.arena(), store.keyAt(slot), store.keyLength(slot), keySerde);
+        forwardCached(flushed.reuse(timestampMs, headers, origin), store, slot, valueSerde, isOldValueSent, output);
     }
 
-    /** Returns the value that a slot had at the last commit, without the first {@code prefixBytes} of the store. */
-    public static Field committedValue(KeyValueStore store, int slot, int prefixBytes, Codec<?> codec) {
-        byte[] stored = store.committedValue(slot);
-        return stored == null ? Field.NULL : Field.of(stored, prefixBytes, stored.length - prefixBytes, codec);
+    /** Forwards a reusable row with the value of a slot, and the value that it had at the last commit if that is needed. */
+    public static void forwardCached(
+            Row row, KeyValueStore store, int slot, Codec<?> codec, boolean isOldValueSent, Output output) {
+        int prefixBytes = store.spec().layout().prefixBytes();
+        row.value()
+                .wrap(store.arena(), store.valueAt(slot) + prefixBytes, store.valueLength(slot) - prefixBytes, codec);
+        if (!isOldValueSent) {
+            output.forward(row);
+            return;
+        }
+        byte[] old = store.committedValue(slot);
+        output.forward(row.withChange(
+                row.value(), old == null ? Field.NULL : Field.of(old, prefixBytes, old.length - prefixBytes, codec)));
     }
 }

@@ -51,6 +51,7 @@ final class WindowedTable {
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final CachedChanges cached;
+    private final Row flushed = Row.reusable();
 
     /**
      * Creates the table for the store that {@code spec} names.
@@ -211,9 +212,10 @@ final class WindowedTable {
         // A negative first byte marks an entry that holds a time, not a window.
         boolean isWindow = store.arena()[store.keyAt(slot)] >= 0;
         if (isWindow && (store.isPresent(slot) || store.wasPresent(slot))) {
-            Field old =
-                    isOldValueSent ? TableState.committedValue(store, slot, valueFrontBytes, valueSerde) : Field.NULL;
-            forward(copyOfKey(slot), copyOfValue(slot), old, timeMs(slot), headers, origin);
+            int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
+            flushed.key().wrap(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
+            flushed.reuse(timeMs(slot), headers, origin);
+            TableState.forwardCached(flushed, store, slot, valueSerde, isOldValueSent, output);
         }
     }
 
