@@ -14,12 +14,14 @@ import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -241,9 +243,7 @@ class BacklogTest {
                 position -> stream -> stream.peek((key, value) -> {
                     if (position.equals(after)) {
                         calls.incrementAndGet();
-                        for (long endNs = System.nanoTime() + 6_000_000; System.nanoTime() < endNs; ) {
-                            LockSupport.parkNanos(endNs - System.nanoTime());
-                        }
+                        takeMs(6);
                     }
                 });
         KStream<String, String> stream = slowAt.apply("source").apply(builder.stream("in"));
@@ -261,6 +261,62 @@ class BacklogTest {
 
         assertThat(calls.get()).isLessThan(2_000);
         assertThat(log.committedOffsets("backlog")).containsEntry(in, (long) calls.get());
+    }
+
+    @Test
+    void windowsThatCloseTogetherMayTakeLongerThanATransaction() throws Exception {
+        int keys = 250;
+        write("in", 1, keys + 1, i -> new Input("k" + i, "v", i < keys ? 1 : 5_000));
+        splashdam.client().createTopicIfAbsent("out", 1, Map.of());
+        settings.put("producer.transaction.timeout.ms", "500");
+        builder.<String, String>stream("in")
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream((window, count) -> window.key())
+                .mapValues(count -> {
+                    takeMs(6);
+                    return count.toString();
+                })
+                .to("out");
+        builder.<String, String>stream("out").foreach((key, count) -> seen.add(key));
+
+        run(Place.TCP);
+
+        assertThat(seen).hasSize(keys).doesNotHaveDuplicates();
+    }
+
+    private static void takeMs(long durationMs) {
+        for (long endNs = System.nanoTime() + durationMs * 1_000_000; System.nanoTime() < endNs; ) {
+            LockSupport.parkNanos(endNs - System.nanoTime());
+        }
+    }
+
+    @Test
+    void checkedExceptionOfAFunctionReachesTheHandlerOrStopsTheApplication() throws Exception {
+        write("in", 1, 3, i -> new Input("k", "v" + i, 1));
+        builder.<String, String>stream("in").foreach((key, value) -> {
+            if (value.equals("v1")) {
+                BacklogTest.<RuntimeException>throwUnchecked(new IOException("as in Kotlin"));
+            }
+            seen.add(value);
+        });
+        try (StreamsApp app = start(Place.EMBEDDED)) {
+            await().atMost(TIMEOUT).until(() -> app.failure() != null);
+            assertThat(app.failure()).hasMessageContaining("offset 1").hasCauseInstanceOf(IOException.class);
+        }
+        seen.clear();
+        settings.put("processing.exception.handler", "continue");
+
+        run(Place.EMBEDDED);
+
+        assertThat(seen).endsWith("v2").doesNotContain("v1");
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> void throwUnchecked(Exception exception) throws E {
+        throw (E) exception;
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class BackgroundStart {
                 prepare.run();
             }
             return null;
-        } catch (RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             return e;
         } finally {
             setPreparing(false);

@@ -109,7 +109,7 @@ public final class AsyncOperator implements DeferringOperator {
             } else {
                 stage.whenComplete(attempt);
             }
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             attempt.accept(null, e);
         }
     }

@@ -84,7 +84,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     }
 
     @Override
-    public void handleFailure(String operator, Row in, RuntimeException cause) {
+    public void handleFailure(String operator, Row in, Exception cause) {
         int attempt = Attempts.of(in.headers(), name);
         if (OperatorFailureHandler.isFatal(cause)) {
             giveUp(operator, in, cause);
@@ -98,11 +98,11 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         }
     }
 
-    private void giveUp(String operator, Row in, RuntimeException cause) {
+    private void giveUp(String operator, Row in, Exception cause) {
         OperatorFailureHandler.handle(taskHandler, operator, in, cause);
     }
 
-    private void writeDeadLetter(String operator, Row in, RuntimeException cause) {
+    private void writeDeadLetter(String operator, Row in, Exception cause) {
         Position origin = Position.of(in);
         ErrorHandlerContext place = new DefaultErrorHandlerContext(
                 null,
@@ -121,7 +121,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     }
 
     @Override
-    public void handlePunctuationFailure(String operator, RuntimeException cause) {
+    public void handlePunctuationFailure(String operator, Exception cause) {
         if (taskHandler == null) {
             throw new OperatorFailure(operator, null, cause);
         }

@@ -1,6 +1,6 @@
 package io.splashdam.engine.kafka;
 
-import io.splashdam.engine.runtime.EngineConfig;
+import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.streams.StreamsConfig;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.config.ConfigException;
  */
 public final class ClientConfigs {
     /** The default of {@code transaction.timeout.ms} with exactly-once processing. */
-    public static final int TRANSACTION_TIMEOUT_MS = EngineConfig.TRANSACTION_TIMEOUT_MS;
+    public static final int TRANSACTION_TIMEOUT_MS = LogClient.TRANSACTION_TIMEOUT_MS;
 
     private static final int MAX_IN_FLIGHT_REQUESTS = 5;
     private static final Map<String, Object> FIXED_FOR_CONSUMERS =

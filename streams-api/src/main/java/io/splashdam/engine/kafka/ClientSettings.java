@@ -263,6 +263,12 @@ record ClientSettings(
         return all;
     }
 
+    /** Returns {@code transaction.timeout.ms} of a group member's producer. */
+    long transactionTimeoutMs() {
+        String key = ProducerConfig.TRANSACTION_TIMEOUT_CONFIG;
+        return NumericSetting.number(key, given("producer.").get(key), TRANSACTION_TIMEOUT_MS);
+    }
+
     /**
      * Returns the settings that apply to all clients, overridden by those with the given prefixes. Later prefixes
      * override earlier ones.

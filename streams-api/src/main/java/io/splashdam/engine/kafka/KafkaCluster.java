@@ -77,6 +77,7 @@ public final class KafkaCluster implements LogClient {
     private final ClientSettings settings;
     private final SharedAdminClient admin;
     private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
+    private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
 
     /** Returns the users with READ on a group, or is null if the cluster has to be asked. */
     private final @Nullable Function<String, HttpUsers> readers;
@@ -272,6 +273,16 @@ public final class KafkaCluster implements LogClient {
                         applicationId + "-" + taskGroup,
                         nodeId == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
                 : new KafkaAtLeastOnce(this, settings, applicationId);
+    }
+
+    @Override
+    public long transactionTimeoutMs() {
+        return settings.transactionTimeoutMs();
+    }
+
+    /** Returns the modifiable ids of the transactions that have timed out while the application's functions ran. */
+    Set<String> slowTransactionalIds() {
+        return slowTransactionalIds;
     }
 
     @Override

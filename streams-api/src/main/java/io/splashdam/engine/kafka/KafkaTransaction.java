@@ -6,6 +6,7 @@ import io.splashdam.engine.runtime.OutputTransaction;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -21,6 +22,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the response to a commit is lost, a new producer with the same transactional id completes the open transaction.
  * The offsets of the group then show whether it was committed or aborted.
+ *
+ * <p>A transaction begins with its first record. If a member's functions then take longer than its timeout, as when many
+ * windows close at once, the same would happen in each attempt. The member therefore holds its records in memory from then
+ * on, and its transactions last only as long as their commits.
  *
  * <p>Owned by a stream thread.
  */
@@ -40,6 +45,11 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
     private boolean hasBegun;
+
+    /** The time at which the application's functions have used up the open transaction, by {@link System#nanoTime}. */
+    private long timeoutNs;
+
+    private boolean isCommitting;
 
     /** True if the offsets of this commit differ from those of the last one. */
     private boolean hasNewOffsets;
@@ -81,6 +91,9 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
             Supplier<Producer<byte[], byte[]>> producerFactory,
             Supplier<ConsumerGroupMetadata> member) {
         this.sent = new SentRecords(cluster, settings, this);
+        if (cluster.slowTransactionalIds().contains(transactionalId)) {
+            sent.hold();
+        }
         this.owner = owner;
         this.producerFactory = producerFactory;
         this.member = member;
@@ -136,14 +149,31 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
                 throw convert(e);
             }
             hasBegun = true;
+            timeoutNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.transactionTimeoutMs());
         }
     }
 
     @Override
     public RuntimeException convert(Exception failure) {
+        if (!isCommitting) {
+            holdIfTimedOut();
+        }
         return owner != Owner.STANDALONE
                 ? KafkaFailure.ofMember(settings, transactionalId, failure)
                 : KafkaFailure.ofWrite(settings, transactionalId, failure);
+    }
+
+    private void holdIfTimedOut() {
+        if (owner == Owner.MEMBER
+                && hasBegun
+                && System.nanoTime() - timeoutNs > 0
+                && cluster.slowTransactionalIds().add(transactionalId)) {
+            log.warn(
+                    "Processing has taken longer than transaction.timeout.ms ({} ms). From now on, {} keeps its"
+                            + " records in memory until it commits. Increase the timeout to avoid this",
+                    settings.transactionTimeoutMs(),
+                    transactionalId);
+        }
     }
 
     @Override
@@ -162,18 +192,21 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         metadata.putAll(ofOffsets);
     }
 
-    /** Returns 0, because the producer sends records on its own and limits its buffer by {@code buffer.memory}. */
+    /** Counts only held records, because the producer sends on its own and limits its buffer by {@code buffer.memory}. */
     @Override
     public long bufferedBytes() {
-        return 0;
+        return sent.heldBytes();
     }
 
     @Override
     public Map<TopicPartition, Long> commit() {
-        if (offsets.isEmpty() && !hasBegun) {
+        if (offsets.isEmpty() && !hasBegun && sent.heldBytes() == 0) {
             return Map.of();
         }
+        holdIfTimedOut();
+        isCommitting = true;
         try {
+            sent.sendHeld();
             sent.handleFailures();
             beforeSend();
             Producer<byte[], byte[]> open = producer();
@@ -200,6 +233,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         offsets.clear();
         metadata.clear();
         hasNewOffsets = false;
+        isCommitting = false;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.engine.task.Outputs.TopicOutput;
 import io.splashdam.engine.task.SinkTarget.RefusalHandler;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SentRecords {
     private static final long NONE = -1L;
+    private static final int HELD_RECORD_BYTES = 200;
 
     private final KafkaCluster cluster;
     private final ClientSettings settings;
@@ -45,6 +47,13 @@ final class SentRecords {
 
     private record Refusal(
             Topic topic, ProducerRecord<byte[], byte[]> record, RuntimeException cause, RefusalHandler handler) {}
+
+    /** The records that wait for {@link #sendHeld}. Null if records are sent at once. */
+    private @Nullable Queue<Held> held;
+
+    private long heldBytes;
+
+    private record Held(ProducerRecord<byte[], byte[]> record, Callback callback) {}
 
     /** Provides the producer of a commit. */
     interface Sender {
@@ -76,6 +85,48 @@ final class SentRecords {
             }
             return new Topic(name);
         });
+    }
+
+    /** Keeps all further records in memory until {@link #sendHeld} is called. */
+    void hold() {
+        held = new ArrayDeque<>();
+    }
+
+    /** Returns the approximate size of the held records. It is 0 only if there are none. */
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    void sendHeld() {
+        while (held != null && !held.isEmpty()) {
+            Held next = held.remove();
+            sendNow(next.record, next.callback);
+        }
+        heldBytes = 0;
+    }
+
+    private void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+        if (held == null) {
+            sendNow(record, callback);
+        } else {
+            held.add(new Held(record, callback));
+            heldBytes += HELD_RECORD_BYTES + length(record.key()) + length(record.value());
+        }
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    private void sendNow(ProducerRecord<byte[], byte[]> record, Callback callback) {
+        handleFailures();
+        sender.beforeSend();
+        try {
+            sender.producer().send(record, callback);
+        } catch (KafkaException e) {
+            handleFailures();
+            throw sender.convert(e);
+        }
     }
 
     /** Calls {@link #handleRefusals}, and throws an exception if a record has failed in another way. */
@@ -144,6 +195,10 @@ final class SentRecords {
     }
 
     void clear() {
+        if (held != null) {
+            held.clear();
+            heldBytes = 0;
+        }
         failure = null;
         refusals.clear();
         topics.values().forEach(topic -> {
@@ -237,17 +292,6 @@ final class SentRecords {
                 int partition, long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
             Integer chosen = partition == ANY_PARTITION ? null : partition;
             return new ProducerRecord<>(name, chosen, timestampMs, key, value, headers.isEmpty() ? null : headers);
-        }
-
-        private void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
-            handleFailures();
-            sender.beforeSend();
-            try {
-                sender.producer().send(record, callback);
-            } catch (KafkaException e) {
-                handleFailures();
-                throw sender.convert(e);
-            }
         }
 
         @Override

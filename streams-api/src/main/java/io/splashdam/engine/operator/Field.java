@@ -97,7 +97,7 @@ public final class Field {
         if (object == null && reader != null) {
             try {
                 object = reader.deserialize(bytes, at, length);
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 throw new UnreadableRecord(reader, length, e);
             }
             if (object == null || !reader.hasImmutableObjects()) {

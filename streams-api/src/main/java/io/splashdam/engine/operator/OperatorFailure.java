@@ -11,7 +11,7 @@ public final class OperatorFailure extends RuntimeException {
     private final @Nullable String record;
 
     /** Creates a failure of the named operator. {@code origin} is null if no single input record has caused it. */
-    public OperatorFailure(String operator, @Nullable Origin origin, RuntimeException cause) {
+    public OperatorFailure(String operator, @Nullable Origin origin, Exception cause) {
         super("operator " + operator + ": " + cause, cause);
         this.operator = operator;
         TopicPartition read = origin == null ? null : origin.read();

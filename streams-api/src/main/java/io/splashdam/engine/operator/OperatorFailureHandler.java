@@ -15,21 +15,21 @@ public interface OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleFailure(String operator, Row in, RuntimeException cause);
+    void handleFailure(String operator, Row in, Exception cause);
 
     /**
      * Handles an exception that a punctuation threw. Returns normally if the task is to continue.
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handlePunctuationFailure(String operator, RuntimeException cause);
+    void handlePunctuationFailure(String operator, Exception cause);
 
     /**
      * Returns true if the exception is caused by the topology or a store, and not by the record. Examples are an object
      * that its serde cannot write, a function that expects another type, or a failed store. Such an exception always
      * stops the application.
      */
-    static boolean isFatal(RuntimeException cause) {
+    static boolean isFatal(Exception cause) {
         return cause instanceof ClassCastException
                 || cause instanceof SerdeMismatch
                 || cause instanceof UnreadableRecord
@@ -37,7 +37,7 @@ public interface OperatorFailureHandler {
     }
 
     /** Passes an operator's exception to the handler, or stops the application if there is none. */
-    static void handle(@Nullable OperatorFailureHandler handler, String operator, Row in, RuntimeException cause) {
+    static void handle(@Nullable OperatorFailureHandler handler, String operator, Row in, Exception cause) {
         if (handler == null) {
             throw new OperatorFailure(operator, in.origin(), cause);
         }
@@ -50,7 +50,7 @@ public interface OperatorFailureHandler {
             punctuation.run();
         } catch (OperatorFailure e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             if (operatorFailureHandler == null) {
                 throw new OperatorFailure(operator, null, e);
             }

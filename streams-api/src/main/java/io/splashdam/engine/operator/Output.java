@@ -138,7 +138,9 @@ public final class Output {
             child.operator.process(row);
         } catch (OperatorFailure e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
+            // Functions in Kotlin and Scala may throw checked exceptions.
+
             OperatorFailureHandler.handle(child.isGuarded ? failureHandler : null, child.name, row, e);
         }
     }

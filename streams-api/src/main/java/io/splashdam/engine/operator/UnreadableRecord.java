@@ -6,9 +6,9 @@ import io.splashdam.engine.serde.Codec;
 public final class UnreadableRecord extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final RuntimeException failure;
+    private final Exception failure;
 
-    public UnreadableRecord(Codec<?> serde, int bytes, RuntimeException failure) {
+    public UnreadableRecord(Codec<?> serde, int bytes, Exception failure) {
         super(
                 bytes + " bytes cannot be read by "
                         + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure
@@ -19,7 +19,7 @@ public final class UnreadableRecord extends RuntimeException {
     }
 
     /** Returns the exception that the serde threw. */
-    public RuntimeException failure() {
+    public Exception failure() {
         return failure;
     }
 }

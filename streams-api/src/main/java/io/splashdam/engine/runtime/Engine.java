@@ -353,9 +353,13 @@ public final class Engine implements AutoCloseable {
         source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs));
     }
 
-    /** Returns how long the flush of a commit may take, in milliseconds. */
+    /**
+     * Returns how long the flush of a commit may take, in milliseconds: a quarter of a transaction's timeout. Without
+     * transactions, the commit interval is allowed too.
+     */
     long flushBudgetMs(long commitIntervalMs) {
-        return config.flushBudgetMs(commitIntervalMs);
+        long partMs = logClient.transactionTimeoutMs() / 4;
+        return config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE ? partMs : Math.max(partMs, commitIntervalMs);
     }
 
     /**

@@ -35,9 +35,6 @@ public record EngineConfig(
         long maxCacheBytes,
         long maxCommitBytes) {
 
-    /** The default of {@code transaction.timeout.ms} with exactly-once processing. */
-    public static final int TRANSACTION_TIMEOUT_MS = 10_000;
-
     /** Returns a copy with other exception handlers. */
     public EngineConfig withHandlers(ExceptionHandlers others) {
         return new EngineConfig(
@@ -102,18 +99,6 @@ public record EngineConfig(
     /** Returns {@code max.task.idle.ms}: how long a task waits for an empty partition. */
     public long maxTaskIdleMs() {
         return number(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0);
-    }
-
-    /**
-     * Returns how long the flush of a commit may take, in milliseconds: half of the transaction's timeout. Without
-     * transactions, the commit interval is allowed too.
-     */
-    long flushBudgetMs(long commitIntervalMs) {
-        long timeoutMs =
-                number("producer.transaction.timeout.ms", number("transaction.timeout.ms", TRANSACTION_TIMEOUT_MS));
-        return guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                ? timeoutMs / 2
-                : Math.max(timeoutMs / 2, commitIntervalMs);
     }
 
     /** Returns {@code windowstore.changelog.additional.retention.ms}. */

@@ -81,7 +81,7 @@ public final class GlobalStreamThread {
                     stores.process(batch, clock.millis());
                 }
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             failure = e;
             if (!isClosing && listener.shouldReplace(e)) {
                 log.warn("{} cannot be replaced, so the instance stops", thread.getName());

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * methods may be called by any thread.
  */
 public interface LogClient {
+    /** The default of {@code transaction.timeout.ms}, as in Kafka Streams. */
+    int TRANSACTION_TIMEOUT_MS = 10_000;
     /** Returns the {@code exchange} that is used if the settings do not contain one. */
     default Exchange defaultExchange() {
         return Exchange.LOCAL;
@@ -99,6 +101,11 @@ public interface LogClient {
     /** Returns the maximum size of a transaction. The application commits before it is reached. */
     default long maxTransactionBytes() {
         return Long.MAX_VALUE;
+    }
+
+    /** Returns how long a transaction may take, in milliseconds. The application stays well below it. */
+    default long transactionTimeoutMs() {
+        return TRANSACTION_TIMEOUT_MS;
     }
 
     /** Opens a partition of a changelog for reading. */

@@ -176,7 +176,7 @@ public final class StateUpdater implements AutoCloseable {
                     await(waitMs);
                 }
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             synchronized (this) {
                 failure = e;
             }

@@ -152,7 +152,7 @@ public final class StreamThread {
                 while (!runUntilClosed()) {
                     restart();
                 }
-            } catch (RuntimeException | Error e) {
+            } catch (Exception | Error e) {
                 failure = e;
                 isContinuing = !isClosing && !(e instanceof ShutdownRequest) && listener.shouldReplace(e);
             }

@@ -83,8 +83,8 @@ final class FailurePolicy implements OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleUnreadable(OperatorContext node, Row in, RuntimeException cause) {
-        RuntimeException reason = cause instanceof UnreadableRecord unreadable ? unreadable.failure() : cause;
+    void handleUnreadable(OperatorContext node, Row in, Exception cause) {
+        Exception reason = cause instanceof UnreadableRecord unreadable ? unreadable.failure() : cause;
         String source = node.name();
         ErrorHandlerContext context = describe(source, in, TransformerContext.at(node, in));
         byte[] key = context.sourceRawKey();
@@ -110,12 +110,12 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     @Override
-    public void handleFailure(String operator, Row in, RuntimeException cause) {
+    public void handleFailure(String operator, Row in, Exception cause) {
         callHandler(operator, in.origin(), describe(operator, in), cause, record(in));
     }
 
     @Override
-    public void handlePunctuationFailure(String operator, RuntimeException cause) {
+    public void handlePunctuationFailure(String operator, Exception cause) {
         callHandler(operator, null, describePunctuation(operator), cause, null);
     }
 
@@ -123,7 +123,7 @@ final class FailurePolicy implements OperatorFailureHandler {
             String operator,
             @Nullable Origin origin,
             ErrorHandlerContext context,
-            RuntimeException cause,
+            Exception cause,
             @Nullable Record<?, ?> record) {
         if (OperatorFailureHandler.isFatal(cause)) {
             throw new OperatorFailure(operator, origin, cause);
@@ -150,8 +150,7 @@ final class FailurePolicy implements OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleUnserializable(
-            String sink, String topic, Row in, RuntimeException cause, SerializationExceptionOrigin origin) {
+    void handleUnserializable(String sink, String topic, Row in, Exception cause, SerializationExceptionOrigin origin) {
         if (OperatorFailureHandler.isFatal(cause)) {
             throw new OperatorFailure(sink, in.origin(), cause);
         }
@@ -170,7 +169,7 @@ final class FailurePolicy implements OperatorFailureHandler {
      *
      * @throws OperatorFailure if the application is to stop
      */
-    void handleRejected(String sink, Row in, ProducerRecord<byte[], byte[]> record, RuntimeException cause) {
+    void handleRejected(String sink, Row in, ProducerRecord<byte[], byte[]> record, Exception cause) {
         ErrorHandlerContext context = describe(sink, in);
         decide(sink, in.origin(), cause, () -> handlers.production().handleError(context, record, cause));
     }
@@ -199,7 +198,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     private void decide(
             String sink,
             @Nullable Origin origin,
-            RuntimeException cause,
+            Exception cause,
             Supplier<ProductionExceptionHandler.Response> handler) {
         ProductionExceptionHandler.Response response = ask(sink, origin, cause, handler);
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
@@ -209,7 +208,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     /** Calls a handler. Stops the application if it throws an exception or returns null. */
-    private static <R> R ask(String operator, @Nullable Origin origin, RuntimeException cause, Supplier<R> handler) {
+    private static <R> R ask(String operator, @Nullable Origin origin, Exception cause, Supplier<R> handler) {
         R response;
         try {
             response = handler.get();
@@ -224,7 +223,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     private static OperatorFailure handlerFailed(
-            String operator, @Nullable Origin origin, RuntimeException cause, String what, @Nullable Exception thrown) {
+            String operator, @Nullable Origin origin, Exception cause, String what, @Nullable Exception thrown) {
         IllegalStateException handlerFailure =
                 new IllegalStateException("its exception handler " + what + " while it handled " + cause, thrown);
         handlerFailure.addSuppressed(cause);
@@ -264,7 +263,7 @@ final class FailurePolicy implements OperatorFailureHandler {
             if (outputs.writesWithoutCommit()) {
                 deadLetters.forEach(this::write);
             }
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             Objects.requireNonNull(failure.getCause()).addSuppressed(e);
         }
         return failure;

@@ -190,7 +190,7 @@ public final class Task implements AutoCloseable {
                 hasForwarded |= each.getValue().onWatermark(watermarkMs);
             } catch (OperatorFailure e) {
                 throw e;
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 throw new OperatorFailure(each.getKey(), null, e);
             }
         }
@@ -210,7 +210,7 @@ public final class Task implements AutoCloseable {
             return operator != null && operator.endInput();
         } catch (OperatorFailure e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             throw new OperatorFailure(node, null, e);
         }
     }
@@ -300,7 +300,7 @@ public final class Task implements AutoCloseable {
                 operator.flush();
             } catch (OperatorFailure e) {
                 throw e;
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 throw new OperatorFailure(name, null, e);
             }
         });

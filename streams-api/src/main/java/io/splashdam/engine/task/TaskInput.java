@@ -55,7 +55,7 @@ public final class TaskInput {
     private @Nullable Row next;
 
     /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
-    private @Nullable RuntimeException failure;
+    private @Nullable Exception failure;
 
     private long partitionTimeMs = TaskProgress.NONE;
 
@@ -103,7 +103,7 @@ public final class TaskInput {
         Row row;
         try {
             row = prepare();
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             failure = e;
             next = raw;
             return Math.max(0, partitionTimeMs);
@@ -164,8 +164,8 @@ public final class TaskInput {
             }
             field.get();
             return field;
-        } catch (RuntimeException e) {
-            throw e instanceof UnreadableRecord ? e : new UnreadableRecord(codec, 0, e);
+        } catch (Exception e) {
+            throw e instanceof UnreadableRecord unreadable ? unreadable : new UnreadableRecord(codec, 0, e);
         } finally {
             codec.setHeaders(null);
         }
@@ -181,7 +181,7 @@ public final class TaskInput {
         if (row == null) {
             progress.recordDropped();
         } else if (failure != null) {
-            RuntimeException cause = failure;
+            Exception cause = failure;
             failure = null;
             reject(cause);
         } else {
@@ -194,7 +194,7 @@ public final class TaskInput {
         }
     }
 
-    private void reject(RuntimeException cause) {
+    private void reject(Exception cause) {
         // Kafka Streams has no handler for the exceptions of a timestamp extractor.
         boolean isOfExtractor = extractor != null && !Relocation.IS_RELOCATED && !OperatorFailureHandler.isFatal(cause);
         if (!(cause instanceof UnreadableRecord) && !isOfExtractor) {

@@ -12,7 +12,6 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +105,7 @@ final class TopicSink implements Operator {
             serialize(in.key(), format.key(), key, out.key());
             side = SerializationExceptionOrigin.VALUE;
             serializeValue(in);
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             policy.handleUnserializable(node.name(), topic, in, e, side);
             return false;
         }

@@ -150,7 +150,7 @@ public final class GraceBuffer implements Operator {
             join.process(row);
         } catch (OperatorFailure e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
         }
     }

@@ -271,7 +271,7 @@ public final class StreamStreamJoin implements Operator {
             Field joined;
             try {
                 joined = Field.of(joined(row, waited.isLeft(), null));
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
                 OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
                 continue;
             }
