@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * since is indexed again. Each entry therefore causes only two additional changes within its time to live, no matter
  * how often it is updated. The current time is stored as well, so that it does not go back after a restart.
  *
- * <p>Owned by the task's thread.
+ * <p>Owned by the task's thread. Queries of other threads read the volatile fields, and may be the first to need the
+ * stored time.
  */
 public final class Expiry {
     private static final byte[] TIME_KEY = {-1, -1, -1, -1, -1, -1, -1, -1};
@@ -28,13 +29,13 @@ public final class Expiry {
     private final KeyValueStore store;
     private final KeyValueStore index;
     private final long ttlMs;
-    private boolean isRestored;
+    private volatile boolean isRestored;
     private boolean usesWatermarks;
     private boolean isDeletedByTable;
     private long timeMs = -1;
 
     /** The time for the current record, which can be ahead of {@link #timeMs}. */
-    private long nowMs = -1;
+    private volatile long nowMs = -1;
 
     /** The index contains no earlier time. */
     private long firstMs;
@@ -91,9 +92,12 @@ public final class Expiry {
      */
     public void advanceToRecord(long timestampMs) {
         restore();
-        nowMs = Math.max(timeMs, timestampMs);
+        long recordMs = Math.max(timeMs, timestampMs);
+        if (recordMs != nowMs) {
+            nowMs = recordMs;
+        }
         if (!usesWatermarks) {
-            timeMs = nowMs;
+            timeMs = recordMs;
         }
     }
 
@@ -235,12 +239,22 @@ public final class Expiry {
         notIndexedFrom = last == null ? null : Arrays.copyOf(last, last.length + 1);
     }
 
-    private void restore() {
-        if (isRestored) {
-            return;
+    void restore() {
+        if (!isRestored) {
+            synchronized (store.lock()) {
+                if (!isRestored) {
+                    readFromStores();
+                    isRestored = true;
+                }
+            }
         }
-        isRestored = true;
-        byte[] mark = index.get(TIME_KEY);
+    }
+
+    private void readFromStores() {
+        byte[] mark;
+        synchronized (index.lock()) {
+            mark = index.get(TIME_KEY);
+        }
         if (mark != null) {
             timeMs = ByteBuffer.wrap(mark).getLong();
             nowMs = timeMs;

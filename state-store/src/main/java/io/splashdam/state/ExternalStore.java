@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * a backend, it receives changes before they are committed, keeps its own changelog position, and restores itself from
  * the records of the changelog.
  *
- * <p>Keys and values have the layout of {@link StoreShape} and {@link ValueLayout}. Owned by the task's thread.
+ * <p>Keys and values have the layout of {@link StoreShape} and {@link ValueLayout}. Owned by the task's thread, but
+ * queries read it on other threads at the same time, as in Kafka Streams.
  */
 public interface ExternalStore {
     /** Returns the value of a key, or null if there is none. */

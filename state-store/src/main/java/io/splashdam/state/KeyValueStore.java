@@ -7,21 +7,22 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements a state store of a task. Keys and values are bytes. Changes stay on the heap until
  * {@link StateStores#write}.
  *
- * <p>Owned by the task's thread. Entries can be accessed in two ways. {@link #get}, {@link #put} and {@link #range} use
- * keys. Operators that process batches use slots: {@link #slot} returns the slot of each key of the batch, {@link
- * #load} reads all missing values with one lookup, and the values are then read and written in place. A slot is valid
- * until the next commit.
+ * <p>Owned by the task's thread; other threads call {@link #read}. Entries can be accessed in two ways. {@link #get}, {@link #put} and {@link #range} use
+ * keys. Operators use slots: {@link #slot} returns the slot of a key, {@link #load} reads all missing values with one
+ * lookup, and the values are then read in place. A slot is valid until the next commit.
  *
  * <pre>{@code
- * for (int i = 0; i < n; i++) slots[i] = store.slot(bytes, at[i], length[i]);
+ * int slot = store.slot(key, 0, key.length);
  * store.load();
- * for (int i = 0; i < n; i++) { int at = store.reserve(slots[i], 8); increment(store.arena(), at); }
+ * byte[] next = increment(store.arena(), store.valueAt(slot), store.valueLength(slot));
+ * store.put(slot, next, 0, next.length);
  * }</pre>
  */
 public final class KeyValueStore {
@@ -40,7 +41,7 @@ public final class KeyValueStore {
     private final StoreCache cache;
     private final StoreSegments storeSegments;
 
-    /** The slots that are not in the backend yet, by key. */
+    /** The slots that are not in the backend yet, by key. Guarded by {@link #lock}, because queries fill it. */
     private final NavigableMap<byte[], Integer> sortedUnwritten = new TreeMap<>(Arrays::compareUnsigned);
 
     /** The number of unwritten slots in {@link #sortedUnwritten}. The next range query adds the others. */
@@ -54,8 +55,11 @@ public final class KeyValueStore {
     private final Map<Integer, byte[]> deletionHeaders = new HashMap<>();
     private byte @Nullable [] nextDeletionHeaders;
     private boolean allowsCommittedReads;
-    private boolean isReadingCommitted;
-    private byte @Nullable [] deletedBelow;
+
+    /** The thread that is in {@link #readCommitted}. Each thread compares it only with itself. */
+    private @Nullable Thread committedReader;
+
+    private volatile byte @Nullable [] deletedBelow;
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
 
@@ -90,8 +94,32 @@ public final class KeyValueStore {
         return isOpen;
     }
 
+    /** Waits for a running query, so that the backend can be closed afterwards. */
     void onClosed() {
-        isOpen = false;
+        synchronized (lock()) {
+            isOpen = false;
+        }
+    }
+
+    /** Returns the lock that queries hold. It keeps them from seeing a change in progress. */
+    Object lock() {
+        return cache;
+    }
+
+    /**
+     * Runs a query on the caller's thread, which may be any thread. The task's thread excludes queries only while it
+     * changes an entry, and never while it runs a function of the application or waits for a broker.
+     *
+     * @param query must not use slots, leave a cursor open or call a serde, because the task's next change waits for it
+     * @param ifClosed creates the exception that is thrown if the store has been closed
+     */
+    public <R> R read(Function<KeyValueStore, R> query, Supplier<RuntimeException> ifClosed) {
+        synchronized (lock()) {
+            if (!isOpen) {
+                throw ifClosed.get();
+            }
+            return query.apply(this);
+        }
     }
 
     /** Returns the changelog offset at which a restore continues, or {@link StateBackend#NO_POSITION}. */
@@ -156,20 +184,25 @@ public final class KeyValueStore {
     }
 
     /**
-     * Runs a query that does not see the changes since the last commit began, if {@link #allowCommittedReads} has been
-     * called. The query must not use slots.
+     * Runs a query that does not see the changes since the last commit, if {@link #allowCommittedReads} has been
+     * called. The query must not use slots. Other threads call this method within {@link #read}.
      */
     public <R> R readCommitted(Function<KeyValueStore, R> query) {
+        // The segments and the expiry are read once, and must include the uncommitted entries.
         if (spec.shape().kind() != StoreShape.Kind.KEY_VALUE) {
-            // The segments are read once, and must include the uncommitted entries.
             storeSegments.last();
         }
-        boolean before = isReadingCommitted;
-        isReadingCommitted = allowsCommittedReads;
-        try {
-            return query.apply(this);
-        } finally {
-            isReadingCommitted = before;
+        if (expiry != null) {
+            expiry.restore();
+        }
+        synchronized (lock()) {
+            Thread before = committedReader;
+            committedReader = allowsCommittedReads ? Thread.currentThread() : null;
+            try {
+                return query.apply(this);
+            } finally {
+                committedReader = before;
+            }
         }
     }
 
@@ -187,7 +220,7 @@ public final class KeyValueStore {
     }
 
     private byte @Nullable [] slotValue(int slot) {
-        if (isReadingCommitted) {
+        if (Thread.currentThread().equals(committedReader)) {
             return committedValue(slot);
         }
         return cache.valueLength(slot) < 0 ? null : cache.value(slot);
@@ -265,29 +298,33 @@ public final class KeyValueStore {
      * @return {@code to} if the range does not contain more changes
      */
     public byte @Nullable [] endOfPage(byte @Nullable [] from, byte @Nullable [] to, int maxChanges) {
-        int left = maxChanges;
-        for (byte[] key : slotsBetween(from, to).keySet()) {
-            if (left-- == 0) {
-                return key;
-            }
+        synchronized (lock()) {
+            return keyAfter(slotsBetween(from, to), maxChanges, to);
         }
-        return to;
     }
 
     /** Like {@link #endOfPage}, but returns a lower bound for {@link #reverseRange}. */
     byte @Nullable [] startOfPage(byte @Nullable [] from, byte @Nullable [] to, int maxChanges) {
-        int left = maxChanges;
-        for (byte[] key : slotsBetween(from, to).descendingKeySet()) {
-            if (--left == 0) {
+        synchronized (lock()) {
+            return keyAfter(slotsBetween(from, to).descendingMap(), maxChanges - 1, from);
+        }
+    }
+
+    private static byte @Nullable [] keyAfter(Map<byte[], Integer> slots, int skipped, byte @Nullable [] otherwise) {
+        int left = skipped;
+        for (byte[] key : slots.keySet()) {
+            if (left-- == 0) {
                 return key;
             }
         }
-        return from;
+        return otherwise;
     }
 
     private NavigableMap<byte[], byte @Nullable []> unwrittenBetween(byte @Nullable [] from, byte @Nullable [] to) {
         NavigableMap<byte[], byte @Nullable []> between = new TreeMap<>(Arrays::compareUnsigned);
-        slotsBetween(from, to).forEach((key, slot) -> between.put(key, slotValue(slot)));
+        synchronized (lock()) {
+            slotsBetween(from, to).forEach((key, slot) -> between.put(key, slotValue(slot)));
+        }
         return between;
     }
 
@@ -406,7 +443,7 @@ public final class KeyValueStore {
     }
 
     /**
-     * Returns the array to which {@link #keyAt} and {@link #valueAt} refer. {@link #slot} and {@link #reserve} can
+     * Returns the array to which {@link #keyAt} and {@link #valueAt} refer. {@link #slot} and {@code put} can
      * replace it, so it must be read again after these calls.
      */
     public byte[] arena() {
@@ -439,22 +476,13 @@ public final class KeyValueStore {
     }
 
     /**
-     * Sets the length of a slot's value and marks it as changed. The bytes are kept if the length does not change.
+     * Sets the length of a slot's value and marks it as changed. If queries may be running, the caller must hold
+     * {@link #lock} until it has written the value.
      *
      * @return the position in {@link #arena} at which the value must be written
      */
-    public int reserve(int slot, int length) {
+    int reserve(int slot, int length) {
         return cache.reserve(slot, length);
-    }
-
-    /**
-     * Registers the timestamp of a new value, so that the value can expire. Must be called before {@link #reserve};
-     * {@code put} does this itself.
-     */
-    public void prepareUpdate(int slot, long timestampMs) {
-        if (expiry != null) {
-            expiry.onUpdate(slot, timestampMs);
-        }
     }
 
     /** Sets the value of a slot. */
@@ -462,8 +490,7 @@ public final class KeyValueStore {
         if (expiry != null) {
             expiry.onUpdate(slot, ByteBuffer.wrap(bytes).getLong(at));
         }
-        int to = cache.reserve(slot, length);
-        System.arraycopy(bytes, at, cache.arena(), to, length);
+        cache.put(slot, bytes, at, length);
     }
 
     /** Deletes the value of a slot. */
@@ -556,8 +583,10 @@ public final class KeyValueStore {
                 int slot = cache.dirtySlot(i);
                 external.put(cache.key(slot), cache.valueLength(slot) < 0 ? null : cache.value(slot));
             }
-            cache.clear();
-            clearSorted();
+            synchronized (lock()) {
+                cache.clear();
+                clearSorted();
+            }
         }
     }
 
@@ -582,8 +611,10 @@ public final class KeyValueStore {
 
     /** Called when the backend contains all changes. */
     void onWritten() {
-        cache.clearUnwritten();
-        clearSorted();
+        synchronized (lock()) {
+            cache.clearUnwritten();
+            clearSorted();
+        }
         deletedBelow = null;
         if (isFull()) {
             cache.trim(maxCacheBytes / 2);

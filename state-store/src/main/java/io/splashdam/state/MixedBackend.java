@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Combines backends and {@linkplain ExternalStore external stores}, for a task whose stores have different types. A
  * write is atomic within each backend only. That is sufficient because each store has its own changelog position.
  *
- * <p>Owned by the task's thread, except for {@link #flush}.
+ * <p>Owned by the task's thread, except for reads and {@link #flush}.
  */
 public final class MixedBackend implements StateBackend {
     private final List<Place> places;

@@ -21,7 +21,8 @@ import java.util.function.Function;
  * once. After a crash, lost changes are restored from the changelog.
  *
  * <p>Owned by the task's thread. While the stores are only restored, other threads may call {@link #readRestored}. The
- * lock of this object keeps them from seeing a write in progress.
+ * lock of this object keeps them from seeing a write in progress. Once a task uses the stores, other threads call
+ * {@link KeyValueStore#read}.
  */
 public final class StateStores implements AutoCloseable {
     /**
@@ -103,10 +104,19 @@ public final class StateStores implements AutoCloseable {
     }
 
     /**
-     * Returns true if a store is {@linkplain ExternalStore external}. Nothing may then be processed during a commit.
+     * Returns true if nothing may be processed during a commit. An {@linkplain ExternalStore external} store would
+     * commit the later changes too. A store that allows committed reads would need a third version of each entry.
      */
-    public boolean hasExternal() {
+    public boolean needsBlockingCommit() {
+        return hasExternal() || allowsCommittedReads();
+    }
+
+    private boolean hasExternal() {
         return !externals.isEmpty();
+    }
+
+    private boolean allowsCommittedReads() {
+        return stores.stream().anyMatch(KeyValueStore::allowsCommittedReads);
     }
 
     /**
@@ -124,8 +134,11 @@ public final class StateStores implements AutoCloseable {
      * written to the backend until {@link #commit} confirms that the changelogs contain the changes.
      */
     public void onCommitBegun() {
-        stores.forEach(KeyValueStore::onCommitted);
-        isCommitting = true;
+        // Committed reads must not see the changes until the commit has succeeded.
+        if (!allowsCommittedReads()) {
+            stores.forEach(KeyValueStore::onCommitted);
+            isCommitting = true;
+        }
     }
 
     private boolean hasUncommitted() {

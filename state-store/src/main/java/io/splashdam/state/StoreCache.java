@@ -6,7 +6,11 @@ import java.util.Arrays;
  * The entries of a store that are on the heap. These are entries that have changed since the last commit (dirty),
  * entries that are not in the backend yet (unwritten, which includes the dirty ones), and recently used entries.
  *
- * <p>Owned by the task's thread. The hash table uses open addressing, and its keys and values are slices of one byte
+ * <p>Only the task's thread changes the entries. It holds the lock of this object while it does, and reads without it.
+ * Other threads hold the lock while they read; see {@link KeyValueStore#read}. The marks of recent use, and the lists
+ * of dirty and unknown slots, are not for them.
+ *
+ * <p>The hash table uses open addressing, and its keys and values are slices of one byte
  * array. An entry keeps its slot until {@link #trim}. Entries are dropped by copying the remaining ones, so there is no
  * fragmentation.
  *
@@ -197,7 +201,7 @@ final class StoreCache {
         return fields[fieldsAt + KEY_LENGTH] == length && KeyBytes.areEqual(arena, from, bytes, at, length);
     }
 
-    private int insert(int probe, int hash, byte[] bytes, int at, int length) {
+    private synchronized int insert(int probe, int hash, byte[] bytes, int at, int length) {
         int slot = newSlot(bytes, at, length);
         table[probe] = (long) hash << 32 | (slot + 1);
         if (slots * 2 > table.length) {
@@ -247,19 +251,25 @@ final class StoreCache {
     }
 
     /** Sets the value of a slot that has been loaded from the backend. */
-    void fill(int slot, byte[] value) {
+    synchronized void fill(int slot, byte[] value) {
         ensureValueCapacity(slot, value.length);
         System.arraycopy(value, 0, arena, fields[(slot << SLOT_SHIFT) + VALUE_AT], value.length);
         fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = value.length;
     }
 
-    void fillAbsent(int slot) {
+    synchronized void fillAbsent(int slot) {
         fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
+    }
+
+    /** Sets the value of a slot and marks it as dirty. */
+    synchronized void put(int slot, byte[] bytes, int at, int length) {
+        int to = reserve(slot, length);
+        System.arraycopy(bytes, at, arena, to, length);
     }
 
     /**
      * Sets the length of a slot's value and marks it as dirty. Returns the position in {@link #arena} at which the
-     * value must be written.
+     * value must be written, without releasing the lock in between.
      */
     int reserve(int slot, int length) {
         markDirty(slot);
@@ -268,7 +278,7 @@ final class StoreCache {
         return fields[(slot << SLOT_SHIFT) + VALUE_AT];
     }
 
-    void delete(int slot) {
+    synchronized void delete(int slot) {
         markDirty(slot);
         fields[(slot << SLOT_SHIFT) + VALUE_LENGTH] = ABSENT;
     }
@@ -398,7 +408,7 @@ final class StoreCache {
      * Marks all entries as committed. Those that are not in the backend yet remain {@linkplain #unwrittenSlot
      * unwritten}.
      */
-    void clearDirty() {
+    synchronized void clearDirty() {
         for (int i = 0; i < dirtyCount; i++) {
             fields[(dirty[i] << SLOT_SHIFT) + MARKS] &= ~DIRTY;
         }
@@ -414,7 +424,7 @@ final class StoreCache {
     }
 
     /** Marks all entries as written to the backend. No entry may be dirty. */
-    void clearUnwritten() {
+    synchronized void clearUnwritten() {
         for (int i = 0; i < unwrittenCount; i++) {
             fields[(unwritten[i] << SLOT_SHIFT) + MARKS] &= ~UNWRITTEN;
         }
@@ -426,7 +436,7 @@ final class StoreCache {
     }
 
     /** Removes all entries, including dirty ones. */
-    void clear() {
+    synchronized void clear() {
         Arrays.fill(table, 0L);
         slots = 0;
         used = 0;
@@ -439,7 +449,7 @@ final class StoreCache {
      * Drops entries that have not been used since the last call. If the others exceed {@code keepBytes}, the oldest of
      * them are dropped as well. All slots become invalid. No entry may be unwritten or unknown.
      */
-    void trim(long keepBytes) {
+    synchronized void trim(long keepBytes) {
         if (unwrittenCount > 0 || unknownCount > 0) {
             throw new IllegalStateException("Expected nothing unwritten or unknown before a trim, but found "
                     + unwrittenCount + " unwritten and " + unknownCount + " unknown entries");

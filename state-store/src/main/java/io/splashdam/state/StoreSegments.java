@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Tracks the segments of a store that may contain entries, and the store's stream time.
  *
  * <p>Owned by the task's thread. There is one instance for each store, which all its views share. The state is read
- * from the store at the first access, so that the store can be restored before.
+ * from the store at the first access, so that the store can be restored before. Queries of other threads read the
+ * volatile fields, and may make that first access.
  */
 final class StoreSegments {
     private static final long UNKNOWN_MS = -1L;
@@ -16,10 +17,10 @@ final class StoreSegments {
 
     private final KeyValueStore store;
     private final StoreShape shape;
-    private boolean isRestored;
+    private volatile boolean isRestored;
     private boolean usesWatermarks;
-    private long last = -1;
-    private long streamTimeMs = UNKNOWN_MS;
+    private volatile long last = -1;
+    private volatile long streamTimeMs = UNKNOWN_MS;
     private long firstUnexpired;
     private int sequence = -1;
     private long indexedSpanMs = -1;
@@ -84,7 +85,9 @@ final class StoreSegments {
         if (segment < firstUnexpired) {
             return -1;
         }
-        last = Math.max(last, segment);
+        if (segment > last) {
+            last = segment;
+        }
         return segment;
     }
 
@@ -245,12 +248,19 @@ final class StoreSegments {
                         .array());
     }
 
-    /** Finds the last segment with one seek for each segment, of which there are few. */
     private void restore() {
-        if (isRestored) {
-            return;
+        if (!isRestored) {
+            synchronized (store.lock()) {
+                if (!isRestored) {
+                    readFromStore();
+                    isRestored = true;
+                }
+            }
         }
-        isRestored = true;
+    }
+
+    /** Finds the last segment with one seek for each segment, of which there are few. */
+    private void readFromStore() {
         long segment = 0;
         if (store.external() != null) {
             // Each seek would read all later entries of an external store.

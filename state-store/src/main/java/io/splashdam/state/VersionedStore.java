@@ -119,7 +119,11 @@ public final class VersionedStore {
         if (isTooOld(timeMs)) {
             return NOT_PUT;
         }
-        long validToMs = insert(key, keyAt, keyLength, timeMs, value, valueAt, valueLength);
+        long validToMs;
+        // A version is moved between entries, and a query must find it exactly once.
+        synchronized (store.lock()) {
+            validToMs = insert(key, keyAt, keyLength, timeMs, value, valueAt, valueLength);
+        }
         VersionChanges changes = store.versionChanges();
         if (changes != null) {
             changes.add(timeMs, key, keyAt, keyLength, value, valueAt, valueLength);
@@ -137,7 +141,7 @@ public final class VersionedStore {
                 : put(key, 0, key.length, timeMs, value, 0, value.length);
     }
 
-    /** Puts a version from the changelog, without a new changelog record. */
+    /** Puts a version from the changelog, without a new changelog record. Queries read only the backend meanwhile. */
     public void restore(byte[] key, int keyAt, int keyLength, long timeMs, byte[] value, int valueAt, int valueLength) {
         if (!isTooOld(timeMs)) {
             insert(key, keyAt, keyLength, timeMs, value, valueAt, valueLength);

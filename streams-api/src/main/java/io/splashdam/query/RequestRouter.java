@@ -103,11 +103,7 @@ final class RequestRouter {
                     "The application is in the state " + app.state()
                             + ". Its stores can be queried only while it is running");
         }
-        AskedStore store = app.asked(name);
-        if (!store.owner().isRestored()) {
-            throw new QueryFailure(QueryResponse.UNAVAILABLE, "Store " + name + " is being restored. Try again later");
-        }
-        return store;
+        return app.asked(name);
     }
 
     private QueryResponse rows(String name, @Nullable String query) {

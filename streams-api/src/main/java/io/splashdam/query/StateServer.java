@@ -9,6 +9,7 @@ import io.splashdam.access.HttpUsers;
 import io.splashdam.engine.runtime.StartFailure;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.errors.InvalidStateStoreException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Inet6Address;
@@ -203,6 +204,8 @@ public final class StateServer implements AutoCloseable {
             return router.get(exchange.getRequestURI());
         } catch (QueryFailure e) {
             return failed(e.status(), String.valueOf(e.getMessage()));
+        } catch (InvalidStateStoreException e) {
+            return failed(QueryResponse.UNAVAILABLE, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             log.warn("The request {} failed", exchange.getRequestURI(), e);
             return failed(QueryResponse.SERVER_ERROR, "The request failed: " + e);

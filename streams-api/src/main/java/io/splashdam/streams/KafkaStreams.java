@@ -395,13 +395,13 @@ public class KafkaStreams implements AutoCloseable {
     /** Returns the instances that have an {@code application.server}, with their tasks. */
     public Collection<StreamsMetadata> metadataForAllStreamsClients() {
         expectStarted();
-        return app.running().instances().all();
+        return app.started().instances().all();
     }
 
     /** Returns the instances that have an active partition of a store. */
     public Collection<StreamsMetadata> streamsMetadataForStore(String storeName) {
         expectStarted();
-        return app.running().instances().having(storeName);
+        return app.started().instances().having(storeName);
     }
 
     /** Returns the instances that have a key, or {@link KeyQueryMetadata#NOT_AVAILABLE} if there is no such store. */
@@ -436,24 +436,24 @@ public class KafkaStreams implements AutoCloseable {
 
     private KeyQueryMetadata metadataForKey(String store, IntUnaryOperator partition) {
         expectStarted();
-        Instances instances = app.running().instances();
+        Instances instances = app.started().instances();
         SubTopology part = instances.partOf(store);
         return part == null || instances.partitions(part) == 0
                 ? KeyQueryMetadata.NOT_AVAILABLE
                 : instances.of(new TaskId(part.id(), partition.applyAsInt(instances.partitions(part))));
     }
 
-    /** Returns the threads of this instance with their tasks. */
+    /** Returns the threads of this instance with their tasks, and the offsets that they know. */
     public Set<ThreadMetadata> metadataForLocalThreads() {
-        return state().isRunningOrRebalancing() ? app.running().threadMetadata() : Set.of();
+        return state().isRunningOrRebalancing() ? app.started().threadMetadata() : Set.of();
     }
 
     /**
      * Returns the lag of each store of this instance, by name and partition. It includes standbys and stores that are
-     * being restored.
+     * being restored. Requests the end offsets from the brokers.
      */
     public Map<String, Map<Integer, LagInfo>> allLocalStorePartitionLags() {
-        return state().isRunningOrRebalancing() ? app.running().lags() : Map.of();
+        return state().isRunningOrRebalancing() ? app.started().lags() : Map.of();
     }
 
     /**
@@ -472,16 +472,17 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one, or has not ended in
-     * time. Must not be called by a stream thread.
+     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one. Must not be
+     * called by a stream thread.
      */
     public Optional<String> removeStreamThread() {
         return removeStreamThread(FOREVER);
     }
 
     /**
-     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one, or has not ended in
-     * time. Must not be called by a stream thread.
+     * Stops the newest stream thread like {@link #removeStreamThread()}.
+     *
+     * @throws org.apache.kafka.common.errors.TimeoutException if the thread has not ended in time
      */
     public Optional<String> removeStreamThread(Duration timeout) {
         try {

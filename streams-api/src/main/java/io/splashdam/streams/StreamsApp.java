@@ -11,6 +11,7 @@ import io.splashdam.engine.app.QueryableStore;
 import io.splashdam.engine.app.StoreOwner;
 import io.splashdam.engine.app.StoreQueries;
 import io.splashdam.engine.app.WindowedQueries;
+import io.splashdam.engine.metrics.ThreadState;
 import io.splashdam.engine.runtime.EndOffsetCheck;
 import io.splashdam.engine.runtime.Exchange;
 import io.splashdam.engine.runtime.LogAccessFailure;
@@ -37,6 +38,7 @@ import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +66,8 @@ import org.slf4j.LoggerFactory;
  * continues from its last commit. If the user's code throws an exception, it stops in {@link State#ERROR}, and
  * {@link #failure} names the record.
  *
- * <p>Thread-safe. The lock of this object guards its fields, because several threads start, stop and fail it.
+ * <p>Thread-safe. The lock of this object guards its fields, because several threads start, stop and fail it. Listeners
+ * and handlers are called without it, and queries do not need it.
  */
 public final class StreamsApp implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StreamsApp.class);
@@ -74,17 +78,16 @@ public final class StreamsApp implements AutoCloseable {
     private final AppConfig config;
     private final LogClient logClient;
     private final InstanceContext context;
-    // Metrics are read without the lock, because a reporter may hold a lock of its own.
     private final AtomicInteger failedThreads = new AtomicInteger();
     private volatile State state = State.CREATED;
     private StateListener listener = (to, from) -> {};
-    private @Nullable Consumer<Throwable> failureHandler;
+    private volatile @Nullable Consumer<Throwable> failureHandler;
     private volatile @Nullable StreamsUncaughtExceptionHandler uncaughtHandler;
-    private boolean isPaused;
+    private volatile boolean isPaused;
     private volatile StateRestoreListener restoreListener = new StateRestoreListener() {};
     private @Nullable StandbyUpdateListener standbyListener;
     private String server;
-    private @Nullable Throwable failure;
+    private volatile @Nullable Throwable failure;
     private volatile @Nullable AppThreads threads; // once started
     private final ClientStates clientStates = new ClientStates();
     /** Null unless the application has been started by {@link KafkaStreams}. */
@@ -95,7 +98,7 @@ public final class StreamsApp implements AutoCloseable {
     private int starting;
     private int alive;
 
-    /** Is notified of changes of the state, on the thread that makes them. */
+    /** Is notified of changes of the state, one at a time and usually on the thread that has made them. */
     @FunctionalInterface
     public interface StateListener {
         void onChange(State newState, State oldState);
@@ -164,7 +167,7 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /** Returns true if processing is paused. */
-    public synchronized boolean isPaused() {
+    public boolean isPaused() {
         return isPaused;
     }
 
@@ -248,17 +251,21 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     private void onPrepared(@Nullable Throwable cause) {
+        boolean isStarting;
         synchronized (this) {
             isPreparing = false;
             notifyAll();
-            if (cause == null && state == State.REBALANCING) {
+            isStarting = cause == null && state == State.REBALANCING;
+            if (isStarting) {
                 startThreads();
             } else {
                 started().discardThreads();
                 // The background start ends in place of the threads.
                 alive = 1;
-                onEnded(cause);
             }
+        }
+        if (!isStarting) {
+            onEnded(cause);
         }
         clientStates.deliver();
     }
@@ -352,26 +359,16 @@ public final class StreamsApp implements AutoCloseable {
         }
         if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) {
             clientStates.moveTo(KafkaStreams.State.PENDING_ERROR);
-            running().threads().forEach(StreamThread::closeAllInstances);
+            started().threads().forEach(StreamThread::closeAllInstances);
             clientStates.deliver();
         }
         return response == StreamThreadExceptionResponse.REPLACE_THREAD;
     }
 
-    private synchronized void onEnded(@Nullable Throwable cause) {
-        alive--;
-        if (cause != null && failure == null) {
-            failure = cause;
-            clientStates.moveTo(KafkaStreams.State.PENDING_ERROR);
-            if (cause instanceof StartFailure || cause instanceof StateException || cause instanceof ShutdownRequest) {
-                log.error("Application {} stops: {}", config.applicationId(), cause.getMessage());
-            } else {
-                log.error("Application {} stops: {}", config.applicationId(), cause.getMessage(), cause);
-            }
-            Consumer<Throwable> handler = failureHandler;
-            if (handler != null) {
-                handler.accept(cause);
-            }
+    private void onEnded(@Nullable Throwable cause) {
+        Consumer<Throwable> handler = failureHandler;
+        if (cause != null && recordFailure(cause) && handler != null) {
+            handler.accept(cause);
         }
         if (cause instanceof ShutdownRequest) {
             // Leaving would begin another rebalance before all members have received the request.
@@ -380,10 +377,28 @@ public final class StreamsApp implements AutoCloseable {
         if (cause != null) {
             started().close();
         }
-        if (alive == 0) {
-            letGo(started());
-            to(failure != null ? State.ERROR : State.NOT_RUNNING);
+        synchronized (this) {
+            alive--;
+            if (alive == 0) {
+                letGo(started());
+                to(failure != null ? State.ERROR : State.NOT_RUNNING);
+            }
         }
+    }
+
+    /** Records the failure that stops the application. Returns false if there is one already. */
+    private synchronized boolean recordFailure(Throwable cause) {
+        if (failure != null) {
+            return false;
+        }
+        failure = cause;
+        clientStates.moveTo(KafkaStreams.State.PENDING_ERROR);
+        if (cause instanceof StartFailure || cause instanceof StateException || cause instanceof ShutdownRequest) {
+            log.error("Application {} stops: {}", config.applicationId(), cause.getMessage());
+        } else {
+            log.error("Application {} stops: {}", config.applicationId(), cause.getMessage(), cause);
+        }
+        return true;
     }
 
     /**
@@ -391,8 +406,8 @@ public final class StreamsApp implements AutoCloseable {
      * tasks as a group ({@code exchange=topic} on a cluster does).
      */
     synchronized Optional<String> addStreamThread() throws InterruptedException {
-        awaitPrepared();
-        StreamThread added = state.isRunningOrRebalancing() ? started().add() : null;
+        awaitPrepared(Long.MAX_VALUE);
+        StreamThread added = canChangeThreads() ? started().add() : null;
         if (added == null) {
             return Optional.empty();
         }
@@ -403,25 +418,40 @@ public final class StreamsApp implements AutoCloseable {
         return Optional.of(added.name());
     }
 
-    /** Ends the newest thread, whose tasks go to the others, and answers its name; empty when it is the last one, or was not done in time. */
+    /** Implements {@link KafkaStreams#removeStreamThread(Duration)}. */
     Optional<String> removeStreamThread(Duration timeout) throws InterruptedException {
+        long deadlineNs = deadlineNs(timeout);
         StreamThread removed;
-        AppThreads running;
         synchronized (this) {
-            awaitPrepared();
-            running = started();
-            List<StreamThread> all = running.threads();
-            if (!state.isRunningOrRebalancing() || all.size() < 2) {
+            if (!awaitPrepared(deadlineNs - System.nanoTime())) {
+                throw new TimeoutException(
+                        "No thread was removed, because the cluster has not responded within " + timeout);
+            }
+            // A thread that an earlier call has closed may still be blocked.
+            List<StreamThread> open = started().threads().stream()
+                    .filter(thread -> thread.state() != ThreadState.PENDING_SHUTDOWN && !thread.hasEnded())
+                    .toList();
+            if (!canChangeThreads() || open.size() < 2) {
                 return Optional.empty();
             }
-            removed = all.get(all.size() - 1);
+            removed = open.get(open.size() - 1);
+            removed.close();
         }
-        removed.close();
-        if (!removed.awaitEnd(timeout.toMillis())) {
-            return Optional.empty();
+        if (!removed.awaitEnd(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {
+            throw new TimeoutException(
+                    removed.name() + " has not stopped within " + timeout + "; it stops when it can");
         }
-        running.remove(removed);
+        started().remove(removed);
         return Optional.of(removed.name());
+    }
+
+    private boolean canChangeThreads() {
+        return state.isRunningOrRebalancing() && failure == null;
+    }
+
+    private static long deadlineNs(Duration timeout) {
+        // The conversion saturates; half of the range can be added to the current time.
+        return System.nanoTime() + Math.min(Long.MAX_VALUE / 2, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
     int aliveThreads() {
@@ -437,10 +467,13 @@ public final class StreamsApp implements AutoCloseable {
         return failedThreads.get();
     }
 
-    private synchronized void awaitPrepared() throws InterruptedException {
-        while (isPreparing) {
-            wait();
+    /** Returns false if the background start has not ended in time. */
+    private synchronized boolean awaitPrepared(long timeoutNs) throws InterruptedException {
+        long startNs = System.nanoTime();
+        for (long leftNs = timeoutNs; isPreparing && leftNs > 0; leftNs = timeoutNs - (System.nanoTime() - startNs)) {
+            TimeUnit.NANOSECONDS.timedWait(this, leftNs);
         }
+        return !isPreparing;
     }
 
     /** Returns the states that {@link KafkaStreams} reports. */
@@ -448,12 +481,8 @@ public final class StreamsApp implements AutoCloseable {
         return clientStates;
     }
 
-    /** What runs; @throws IllegalStateException when nothing does yet */
-    synchronized AppThreads running() {
-        return started();
-    }
-
-    private AppThreads started() {
+    /** Returns the threads, or throws an {@link IllegalStateException} before the start. */
+    AppThreads started() {
         AppThreads running = threads;
         if (running == null) {
             throw new IllegalStateException("Expected an application that has been started, but it is " + state);
@@ -470,7 +499,7 @@ public final class StreamsApp implements AutoCloseable {
         clientStates.moveTo(KafkaStreams.State.of(next));
         notifyAll();
         log.info("Application {}: {} to {}", config.applicationId(), before, next);
-        listener.onChange(next, before);
+        clientStates.addNotification(() -> listener.onChange(next, before));
     }
 
     /** Returns the current state. */
@@ -479,7 +508,7 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /** Returns the exception that has stopped the application, or null. */
-    public synchronized @Nullable Throwable failure() {
+    public @Nullable Throwable failure() {
         return failure;
     }
 
@@ -497,8 +526,9 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Waits until all records that are in the source topics now have been processed and committed. Returns false on
-     * timeout, or if the application has ended.
+     * Waits until all records that are in the source topics now have been processed and committed, and the stores
+     * have been restored. It does not wait for later records of global stores. Returns false on timeout, or if the
+     * application has ended.
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         ProcessorTopology resolved;
@@ -509,7 +539,7 @@ public final class StreamsApp implements AutoCloseable {
             resolved = started().topology();
         }
         long deadlineNs = System.nanoTime() + timeout.toNanos();
-        boolean isCaughtUp = awaitCommitted(resolved.sourceTopics(), deadlineNs);
+        boolean isCaughtUp = awaitCommitted(topicsOfTasks(resolved), deadlineNs);
         Set<String> between = topicsBetween(resolved);
         // a record may go through all of them, in whatever order
         for (int i = 0; isCaughtUp && i < between.size(); i++) {
@@ -528,11 +558,15 @@ public final class StreamsApp implements AutoCloseable {
      * @return true if everything has been committed in time; otherwise the next call continues
      */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        AppThreads running;
-        synchronized (this) {
-            running = started();
-        }
-        return running.endInput(this::awaitCaughtUp, timeout);
+        return started().endInput(this::awaitCaughtUp, timeout);
+    }
+
+    /** Returns the source topics without those of global stores, whose offsets are never committed. */
+    private static Set<String> topicsOfTasks(ProcessorTopology resolved) {
+        Set<String> topics = new HashSet<>(resolved.sourceTopics());
+        resolved.globals()
+                .forEach(global -> topics.removeAll(global.sources().get(0).topics()));
+        return topics;
     }
 
     private Set<String> topicsBetween(ProcessorTopology resolved) {
@@ -547,7 +581,8 @@ public final class StreamsApp implements AutoCloseable {
 
     private boolean awaitCommitted(Set<String> topics, long deadlineNs) throws InterruptedException {
         EndOffsetCheck asked = new EndOffsetCheck(config.applicationId(), topics, logClient);
-        while (!asked.isCommitted()) {
+        // The stores can be queried only when they have been restored.
+        while (state == State.REBALANCING || !asked.isCommitted()) {
             if (state().hasEnded() || System.nanoTime() > deadlineNs) {
                 return false;
             }
@@ -561,10 +596,7 @@ public final class StreamsApp implements AutoCloseable {
      * dropped-records-total}. Empty if the application does not run.
      */
     public Map<String, Long> droppedRecords() {
-        AppThreads asked;
-        synchronized (this) {
-            asked = threads;
-        }
+        AppThreads asked = threads;
         return asked == null ? Map.of() : asked.droppedRecords();
     }
 
@@ -600,10 +632,7 @@ public final class StreamsApp implements AutoCloseable {
             running.close();
         }
         clientStates.deliver();
-        // The conversion saturates; half of the range can be added to the current time.
-        long timeoutNs =
-                Math.min(Long.MAX_VALUE / 2, TimeUnit.NANOSECONDS.convert(options.timeout.orElse(CLOSE_TIMEOUT)));
-        long deadlineNs = System.nanoTime() + timeoutNs;
+        long deadlineNs = deadlineNs(options.timeout.orElse(CLOSE_TIMEOUT));
         BackgroundStart background = backgroundStart;
         try {
             return running == null
@@ -647,7 +676,8 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Returns a read-only view of a key-value store of the running application.
+     * Returns a read-only view of a key-value store of the running application. Its methods read on the caller's thread.
+     * They throw an {@link io.splashdam.streams.errors.InvalidStateStoreException} while the store is being restored.
      *
      * @throws IllegalArgumentException if there is no such store
      */
@@ -712,7 +742,7 @@ public final class StreamsApp implements AutoCloseable {
         return isOpen ? HttpUsers.EVERYONE : logClient.readersOf(applicationId());
     }
 
-    private synchronized StoreOwner owner(String name) {
+    private StoreOwner owner(String name) {
         AppThreads asked = threads;
         if (asked == null) {
             throw new IllegalStateException(

@@ -18,7 +18,7 @@ public interface TaskMetadata {
     /** Returns the committed offset of each input partition, or -1 for none. */
     Map<TopicPartition, Long> committedOffsets();
 
-    /** Returns the end offset of each input partition. */
+    /** Returns the highest offset that the task has read from each input partition, or -1 for none. */
     Map<TopicPartition, Long> endOffsets();
 
     /**

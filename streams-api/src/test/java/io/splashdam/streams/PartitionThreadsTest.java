@@ -61,7 +61,7 @@ class PartitionThreadsTest {
     }
 
     @Test
-    void countsGoOnWhateverTheNumberOfThreads() {
+    void countsGoOnWhateverTheNumberOfThreads() throws InterruptedException {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("keyed", PARTITIONS, Map.of());
             splashdam.client().createTopicIfAbsent("counted", PARTITIONS, Map.of());
@@ -76,6 +76,7 @@ class PartitionThreadsTest {
                         .withThreads(count);
                 try (StreamsApp app = new StreamsApp(counts(), config, Embedded.on(splashdam))) {
                     app.start();
+                    assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
                     await().atMost(Duration.ofSeconds(20))
                             .untilAsserted(() -> assertThat(all(app))
                                     .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected)));

@@ -59,6 +59,7 @@ class WordCountAppTest {
     }
 
     static Map<String, Long> table(StreamsApp app) {
+        await().atMost(Duration.ofSeconds(20)).pollDelay(Duration.ZERO).until(() -> app.state() != State.REBALANCING);
         Map<String, Long> table = new TreeMap<>();
         try (KeyValueIterator<String, Long> all =
                 app.<String, Long>store("counts").all()) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.cluster.TopicPartition;
 import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.runtime.InputOffsets;
 import io.splashdam.engine.serde.ConfiguredSerde;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -35,6 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.core.ConditionFactory;
@@ -154,10 +157,9 @@ class WorkerThreadsTest {
         StreamsApp app = start(mapper, (key, value) -> {}, config().withMaxCacheBytes(0));
         try (app) {
             soon().until(() -> seen.get() > 0);
-            // The stream thread answers a query only between two polls, or while it waits for a worker.
-            for (int poll = 0; poll < 30; poll++) {
-                app.<String, Long>store("counts").get("0");
-            }
+            InputOffsets read = app.started().threads().get(0).inputOffsets();
+            soon().until(() -> IntStream.range(0, PARTITIONS)
+                    .allMatch(partition -> read.lastRead(new TopicPartition("numbers", partition)) == 9_999));
             app.close(Duration.ZERO);
             isClosing.complete(true);
             soon().until(() -> app.state().hasEnded());

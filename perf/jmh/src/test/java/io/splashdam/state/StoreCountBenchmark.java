@@ -31,6 +31,7 @@ public class StoreCountBenchmark extends SteadyState {
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final byte[] batch = new byte[ROWS * KEY_BYTES];
+    private final byte[] value = new byte[Long.BYTES];
     private final int[] slots = new int[ROWS];
     private final int[] starts =
             IntStream.range(0, ROWS).map(row -> row * KEY_BYTES).toArray();
@@ -83,8 +84,8 @@ public class StoreCountBenchmark extends SteadyState {
     private void incrementSlots() {
         store.load();
         for (int slot : slots) {
-            int at = store.reserve(slot, Long.BYTES);
-            LONG.set(store.arena(), at, (long) LONG.get(store.arena(), at) + 1);
+            LONG.set(value, 0, (long) LONG.get(store.arena(), store.valueAt(slot)) + 1);
+            store.put(slot, value, 0, value.length);
         }
     }
 

@@ -11,7 +11,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Implements a backend that stores each table in a sorted map. Owned by the task's thread. */
+/**
+ * Implements a backend that stores each table in a sorted map. Owned by the task's thread. The lock of this object lets
+ * queries read the maps on other threads.
+ */
 public final class MemoryBackend implements StateBackend {
     private final List<NavigableMap<byte[], byte[]>> tables = new ArrayList<>();
     private final long[] positions;
@@ -26,7 +29,7 @@ public final class MemoryBackend implements StateBackend {
     }
 
     @Override
-    public byte @Nullable [] get(int store, byte[] bytes, int at, int length) {
+    public synchronized byte @Nullable [] get(int store, byte[] bytes, int at, int length) {
         return tables.get(store).get(Arrays.copyOfRange(bytes, at, at + length));
     }
 
@@ -57,7 +60,7 @@ public final class MemoryBackend implements StateBackend {
     }
 
     @Override
-    public long approximateCount(int store) {
+    public synchronized long approximateCount(int store) {
         return tables.get(store).size();
     }
 
@@ -84,7 +87,7 @@ public final class MemoryBackend implements StateBackend {
     public void close() {}
 
     /** Seeks the key after the current one at each step, so that the map may change in between. */
-    private static final class MapCursor implements StateCursor {
+    private final class MapCursor implements StateCursor {
         private final NavigableMap<byte[], byte[]> map;
         private boolean hasBegun;
         private byte[] key = {};
@@ -96,7 +99,10 @@ public final class MemoryBackend implements StateBackend {
 
         @Override
         public boolean next() {
-            Map.Entry<byte[], byte[]> entry = hasBegun ? map.higherEntry(key) : map.firstEntry();
+            Map.Entry<byte[], byte[]> entry;
+            synchronized (MemoryBackend.this) {
+                entry = hasBegun ? map.higherEntry(key) : map.firstEntry();
+            }
             if (entry == null) {
                 return false;
             }
@@ -157,7 +163,9 @@ public final class MemoryBackend implements StateBackend {
 
         @Override
         public void apply() {
-            changes.forEach(Runnable::run);
+            synchronized (MemoryBackend.this) {
+                changes.forEach(Runnable::run);
+            }
             changes.clear();
             sizeBytes = 0;
         }

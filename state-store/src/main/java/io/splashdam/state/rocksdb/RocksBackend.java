@@ -31,8 +31,8 @@ import org.rocksdb.WriteBatch;
 /**
  * Manages the RocksDB database of one task.
  *
- * <p>Owned by the task's thread. Only {@link #flush} may be called by other threads. A lock prevents that it runs at the
- * same time as {@link #close}.
+ * <p>Owned by the task's thread. Other threads may read entries until it is closed, and call {@link #flush}. A lock
+ * prevents that a flush runs at the same time as {@link #close}.
  */
 public final class RocksBackend implements StateBackend {
     /** The version of the format of {@code __meta} and of the stores' column families. */

@@ -12,6 +12,7 @@ import io.splashdam.engine.runtime.GlobalStreamThread;
 import io.splashdam.engine.runtime.GroupLayout;
 import io.splashdam.engine.runtime.GroupSettings;
 import io.splashdam.engine.runtime.HostTasks;
+import io.splashdam.engine.runtime.InputOffsets;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.runtime.StandaloneTasks;
 import io.splashdam.engine.runtime.StateDirectory;
@@ -36,7 +37,6 @@ import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +45,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -75,6 +74,7 @@ public final class AppThreads {
     private final List<ThreadShare> shares = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isCacheLimitLogged = new AtomicBoolean();
     private volatile @Nullable TaskPlan taskPlan;
+    private volatile @Nullable GroupLayout layout;
     private volatile @Nullable Members members;
     private @Nullable TopicWatch topicWatch;
     private @Nullable StandbyUpdateListener standbyListener;
@@ -130,7 +130,9 @@ public final class AppThreads {
                 ? FoundSources.soFar(topology, config, logClient::topics)
                 : FoundSources.of(
                         topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
-        TaskPlan ready = TaskPlan.of(topology, logClient::partitionCount, exchange());
+        Map<String, Integer> partitionCounts = new HashMap<>();
+        TaskPlan ready = TaskPlan.of(
+                topology, topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount), exchange());
         StartChecks.run(topology, config, logClient);
         RepartitionTopics repartitions =
                 new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings());
@@ -159,6 +161,8 @@ public final class AppThreads {
         } else {
             repartitions.expectNone();
         }
+        layout = new GroupLayout(
+                topology, ready, config.applicationId(), topic -> partitionCounts.getOrDefault(topic, 0));
         election = logClient.election(config.applicationId());
         shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
         for (ThreadShare share : shares) {
@@ -190,6 +194,7 @@ public final class AppThreads {
 
     private void usePlan(TopicWatch.Plan plan) {
         topology = plan.topology();
+        layout = plan.layout();
         taskPlan = plan.tasks();
     }
 
@@ -320,10 +325,6 @@ public final class AppThreads {
     /** Removes a thread that has ended. */
     public void remove(StreamThread ended) {
         threads.remove(ended);
-        Members sharing = members;
-        if (sharing != null) {
-            sharing.remove(ended);
-        }
     }
 
     public List<StreamThread> threads() {
@@ -332,19 +333,17 @@ public final class AppThreads {
 
     /** Returns the last known assignment of tasks to instances. Thread-safe. */
     public Instances instances() {
-        if (taskPlan == null) {
+        GroupLayout known = layout;
+        if (known == null) {
             TaskPlan none = new TaskPlan(List.of(), Map.of(), Map.of());
             return new Instances(
                     topology, new GroupLayout(topology, none, config.applicationId(), topic -> 0), List.of());
         }
         Members sharing = members;
-        GroupLayout layout = sharing != null
-                ? sharing.layout()
-                : new GroupLayout(topology, planned(), config.applicationId(), logClient::partitionCount);
         return new Instances(
                 topology,
-                layout,
-                sharing != null ? sharing.hosts() : List.of(new HostTasks(server, layout.tasks(), Set.of())));
+                known,
+                sharing != null ? sharing.hosts() : List.of(new HostTasks(server, known.tasks(), Set.of())));
     }
 
     /** Implements {@link KafkaStreams#metadataForLocalThreads}. Thread-safe. */
@@ -352,17 +351,19 @@ public final class AppThreads {
         if (taskPlan == null) {
             return Set.of();
         }
-        GroupLayout layout = instances().layout();
-        Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(config.applicationId());
+        GroupLayout known = instances().layout();
         Set<TaskId> followed = followed();
         Set<ThreadMetadata> all = new HashSet<>();
         for (StreamThread thread : threads) {
+            if (thread.hasEnded()) {
+                continue;
+            }
             all.add(new ThreadDescription(
                     thread.name(),
                     thread.state().name(),
                     context.ids(),
-                    tasks(thread.taskIds(), layout, committed, thread.idlingSinceMs()),
-                    all.isEmpty() ? tasks(followed, layout, committed, Map.of()) : Set.of()));
+                    tasks(thread.taskIds(), known, thread.inputOffsets(), thread.idlingSinceMs()),
+                    all.isEmpty() ? tasks(followed, known, new InputOffsets(), Map.of()) : Set.of()));
         }
         return all;
     }
@@ -378,15 +379,15 @@ public final class AppThreads {
         return tasks;
     }
 
-    private Set<TaskMetadata> tasks(
-            Set<TaskId> ids, GroupLayout layout, Map<TopicPartition, Long> committed, Map<TaskId, Long> idlingSinceMs) {
+    private static Set<TaskMetadata> tasks(
+            Set<TaskId> ids, GroupLayout layout, InputOffsets inputs, Map<TaskId, Long> idlingSinceMs) {
         Set<TaskMetadata> tasks = new HashSet<>();
         for (TaskId id : ids) {
             var offsets = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
             var ends = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
             for (TopicPartition input : layout.inputs(id)) {
-                offsets.put(KafkaPartitions.of(input), committed.getOrDefault(input, -1L));
-                ends.put(KafkaPartitions.of(input), logClient.endOffset(input));
+                offsets.put(KafkaPartitions.of(input), inputs.committed(input));
+                ends.put(KafkaPartitions.of(input), inputs.lastRead(input));
             }
             tasks.add(new TaskDescription(
                     id,
@@ -540,14 +541,8 @@ public final class AppThreads {
     public Map<String, Long> droppedRecords() {
         Map<String, Long> dropped = new TreeMap<>();
         for (StreamThread thread : threads) {
-            if (!thread.hasTasks()) {
-                // The tasks of this thread have not started yet.
-                continue;
-            }
-            try {
-                thread.droppedCounts().join().forEach((task, count) -> dropped.put(task.toString(), count));
-            } catch (CompletionException e) {
-                log.debug("Cannot read the number of dropped records from {}", thread.name(), e);
+            if (!thread.hasEnded()) {
+                thread.droppedCounts().forEach((task, count) -> dropped.put(task.toString(), count));
             }
         }
         return dropped;
@@ -565,20 +560,10 @@ public final class AppThreads {
         if (shared != null) {
             return new GlobalStoreOwner(shared);
         }
-        Members sharing = members;
-        if (sharing != null) {
-            for (SubTopology part : topology.subTopologies()) {
-                if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
-                    return sharing.owner(name, part.id());
-                }
-            }
-        }
-        for (ThreadShare share : shares) {
-            for (SubTopology part : share.group()) {
-                if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
-                    int partitions = ready.partitions().getOrDefault(part.id(), 0);
-                    return new OwnedByThreads(owners(part), name, partitions);
-                }
+        for (SubTopology part : topology.subTopologies()) {
+            if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+                return new TaskStoreOwner(
+                        threads, members, name, part.id(), ready.partitions().getOrDefault(part.id(), 0));
             }
         }
         throw new IllegalArgumentException("There is no store " + name);
@@ -594,35 +579,6 @@ public final class AppThreads {
         @Override
         public <R> R ask(int partition, Function<KeyValueStore, R> query) {
             return store.read(query);
-        }
-    }
-
-    /** Returns the threads that share the partitions of a sub-topology, in the order of their numbers. */
-    private List<StreamThread> owners(SubTopology part) {
-        List<StreamThread> owners = new ArrayList<>();
-        for (int i = 0; i < shares.size(); i++) {
-            if (shares.get(i).group().contains(part)) {
-                owners.add(threads.get(i));
-            }
-        }
-        return owners;
-    }
-
-    private record OwnedByThreads(List<StreamThread> threads, String store, int partitions) implements StoreOwner {
-        @Override
-        public boolean isRestored() {
-            return threads.stream().allMatch(StreamThread::hasTasks);
-        }
-
-        @Override
-        public <R> R ask(int partition, Function<KeyValueStore, R> query) {
-            try {
-                return threads.get(partition % threads.size())
-                        .query(store, partition, query)
-                        .join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof RuntimeException cause ? cause : e;
-            }
         }
     }
 }

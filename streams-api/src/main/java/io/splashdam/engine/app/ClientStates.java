@@ -10,20 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the state that {@link KafkaStreams} reports, and notifies its listener.
+ * Holds the state that {@link KafkaStreams} reports, and notifies the listeners of an application.
  *
- * <p>Thread-safe. The lock orders the changes. The listener is called without a lock, so that it can use the
- * application.
+ * <p>Thread-safe. The lock orders the changes. Listeners are called without a lock, so that they can use the
+ * application and delay nobody else.
  */
 public final class ClientStates {
     private static final Logger log = LoggerFactory.getLogger(ClientStates.class);
 
-    private final Queue<Change> undelivered = new ArrayDeque<>();
+    private final Queue<Runnable> undelivered = new ArrayDeque<>();
     private volatile State state = State.CREATED;
     private volatile @Nullable StateListener listener;
     private boolean isDelivering;
-
-    private record Change(State from, State to) {}
 
     /** Returns the current state. */
     public State state() {
@@ -50,29 +48,39 @@ public final class ClientStates {
 
     private void change(State next) {
         if (state.isValidTransition(next)) {
-            undelivered.add(new Change(state, next));
+            State before = state;
+            undelivered.add(() -> notifyListener(next, before));
             state = next;
         }
     }
 
-    /** Notifies the listener of the changes in their order, unless another call is doing that. */
+    private void notifyListener(State next, State before) {
+        StateListener target = listener;
+        if (target != null) {
+            target.onChange(next, before);
+        }
+    }
+
+    /** Adds the call of another listener. {@link #deliver} must be called afterwards. */
+    public synchronized void addNotification(Runnable notification) {
+        undelivered.add(notification);
+    }
+
+    /** Notifies the listeners of the changes in their order, unless another call is doing that. */
     public void deliver() {
-        for (Change change = claim(); change != null; change = claim()) {
+        for (Runnable notification = claim(); notification != null; notification = claim()) {
             try {
-                StateListener target = listener;
-                if (target != null) {
-                    target.onChange(change.to(), change.from());
-                }
+                notification.run();
             } catch (RuntimeException e) {
                 // The thread may be in the middle of its shutdown, which must be completed.
-                log.error("The state listener has failed on the change from {} to {}", change.from(), change.to(), e);
+                log.error("The state listener has failed", e);
             } finally {
                 release();
             }
         }
     }
 
-    private synchronized @Nullable Change claim() {
+    private synchronized @Nullable Runnable claim() {
         if (isDelivering || undelivered.isEmpty()) {
             return null;
         }

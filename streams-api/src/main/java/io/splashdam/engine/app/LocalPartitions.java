@@ -5,12 +5,10 @@ import io.splashdam.engine.runtime.StreamThread;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.stores.StoreViews;
-import io.splashdam.engine.task.PartitionHash;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.InvalidStateStoreException;
-import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
@@ -26,7 +24,6 @@ final class LocalPartitions {
     private final Codec<?> keys;
     private final Codec<?> values;
     private final StoreSpec spec;
-    private final boolean allowsCommittedReads;
     private final int subTopology;
 
     /**
@@ -37,12 +34,11 @@ final class LocalPartitions {
      */
     record Partition(int number, boolean isActive, StateStore view) {}
 
-    LocalPartitions(AppThreads app, String store, Codec<?> keys, Codec<?> values, boolean allowsCommittedReads) {
+    LocalPartitions(AppThreads app, String store, Codec<?> keys, Codec<?> values) {
         this.app = app;
         this.keys = keys;
         this.values = values;
         this.spec = app.topology().storeSpec(store).orElseThrow();
-        this.allowsCommittedReads = allowsCommittedReads;
         this.subTopology = app.topology().subTopologies().stream()
                 .filter(part -> part.stores().contains(spec))
                 .mapToInt(SubTopology::id)
@@ -75,12 +71,11 @@ final class LocalPartitions {
         }
         for (StreamThread thread : app.threads()) {
             for (TaskId task : thread.hasEnded() ? Set.<TaskId>of() : thread.taskIds()) {
-                if (task.subtopology() == subTopology) {
-                    int number = task.partition();
-                    found.put(
-                            number,
-                            new Partition(
-                                    number, thread.state() == ThreadState.RUNNING, view(new Running(thread, number))));
+                int number = task.partition();
+                KeyValueStore store = task.subtopology() == subTopology ? thread.store(spec.name(), number) : null;
+                if (store != null) {
+                    SharedStore active = new ActivePartition(thread, store, number, app.partitionCount(subTopology));
+                    found.put(number, new Partition(number, thread.state() == ThreadState.RUNNING, view(active)));
                 }
             }
         }
@@ -103,11 +98,7 @@ final class LocalPartitions {
             if (shared == null) {
                 throw new InvalidStateStoreException("Global store " + spec.name() + " is not open yet");
             }
-            try {
-                return shared.read(query);
-            } catch (IllegalStateException e) {
-                throw new StateStoreNotAvailableException("Global store " + spec.name() + " is not open", e);
-            }
+            return shared.read(query);
         }
     }
 
@@ -121,31 +112,6 @@ final class LocalPartitions {
         @Override
         public <R> R read(Function<KeyValueStore, R> query) {
             return app.followedStores().read(task, spec.name(), query);
-        }
-    }
-
-    private final class Running implements SharedStore {
-        private final StreamThread thread;
-        private final int partition;
-
-        Running(StreamThread thread, int partition) {
-            this.thread = thread;
-            this.partition = partition;
-        }
-
-        @Override
-        public <R> R read(Function<KeyValueStore, R> query) {
-            return thread.read(spec.name(), partition, false, query);
-        }
-
-        @Override
-        public <R> R readCommitted(Function<KeyValueStore, R> query) {
-            return thread.read(spec.name(), partition, allowsCommittedReads, found -> found.readCommitted(query));
-        }
-
-        @Override
-        public boolean isDefaultPartitionOf(byte[] key) {
-            return PartitionHash.partition(key, 0, key.length, app.partitionCount(subTopology)) == partition;
         }
     }
 }

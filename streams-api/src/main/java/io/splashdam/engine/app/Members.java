@@ -15,7 +15,6 @@ import io.splashdam.engine.runtime.SubTopologyTopics;
 import io.splashdam.engine.runtime.TaskPlan;
 import io.splashdam.engine.runtime.ThreadTasks;
 import io.splashdam.engine.topology.ProcessorTopology;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.processor.TaskId;
@@ -23,9 +22,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the threads of an application that shares its tasks with other instances. Each thread is a group member. */
@@ -40,7 +36,6 @@ final class Members {
     private final AppStores opener;
     private final String server;
     private volatile List<HostTasks> hosts = List.of();
-    private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
 
     /** @param server {@code application.server}, or empty */
     Members(
@@ -66,7 +61,7 @@ final class Members {
 
     StreamThread thread(int number, StreamThread.Listener listener) {
         String name = instance.ids().streamThread(number);
-        StreamThread thread = new StreamThread(
+        return new StreamThread(
                 name,
                 () -> threadTasks(number, name),
                 config.commitIntervalMs(),
@@ -74,16 +69,6 @@ final class Members {
                 instance.clock(),
                 instance.metrics(),
                 listener);
-        threads.add(thread);
-        return thread;
-    }
-
-    void remove(StreamThread ended) {
-        threads.remove(ended);
-    }
-
-    GroupLayout layout() {
-        return topics.plan().layout();
     }
 
     private ThreadTasks threadTasks(int number, String name) {
@@ -178,61 +163,13 @@ final class Members {
         return hosts;
     }
 
-    /**
-     * Returns the object that runs queries on a store. Only partitions whose tasks run in this instance can be queried.
-     */
-    StoreOwner owner(String store, int subTopology) {
-        int partitions = topics.plan().tasks().partitions().getOrDefault(subTopology, 0);
-        return new Owner(threads, store, subTopology, partitions);
-    }
-
-    private final class Owner implements StoreOwner {
-        private final List<StreamThread> threads;
-        private final String store;
-        private final int subTopology;
-        private final int partitions;
-
-        Owner(List<StreamThread> threads, String store, int subTopology, int partitions) {
-            this.threads = threads;
-            this.store = store;
-            this.subTopology = subTopology;
-            this.partitions = partitions;
-        }
-
-        @Override
-        public int partitions() {
-            return partitions;
-        }
-
-        @Override
-        public @Nullable String server(int partition) {
-            TaskId task = new TaskId(subTopology, partition);
-            return hosts.stream()
-                    .filter(host ->
-                            host.active().contains(task) && !host.server().equals(server))
-                    .map(HostTasks::server)
-                    .findFirst()
-                    .orElse(null);
-        }
-
-        @Override
-        public boolean has(int partition) {
-            return threads.stream().anyMatch(thread -> thread.runs(new TaskId(subTopology, partition)));
-        }
-
-        @Override
-        public <R> R ask(int partition, Function<KeyValueStore, R> query) {
-            StreamThread owner = threads.stream()
-                    .filter(thread -> thread.runs(new TaskId(subTopology, partition)))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("Partition " + partition + " of store " + store
-                            + " is not in this instance at present: it belongs to another instance or is being moved;"
-                            + " query that instance, or retry"));
-            try {
-                return owner.query(store, partition, query).join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof RuntimeException cause ? cause : e;
-            }
-        }
+    /** Returns the address of the other instance that runs a task, or null. May be called by any thread. */
+    @Nullable
+    String otherServer(TaskId task) {
+        return hosts.stream()
+                .filter(host -> host.active().contains(task) && !host.server().equals(server))
+                .map(HostTasks::server)
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Flushes the stores of the running stream threads to disk periodically, on a separate thread. */
+/** Flushes the stores of the running stream threads to disk periodically, on separate threads. */
 final class StoreFlushes implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StoreFlushes.class);
     private static final long CHECK_INTERVAL_MS = 1000;
@@ -24,7 +24,7 @@ final class StoreFlushes implements AutoCloseable {
     private final InstantSource clock = InstantSource.system();
     // A live list: threads are added and removed at run time.
     private final List<StreamThread> threads;
-    // Owned by the timer thread.
+    // Used only by flushWhatIsDue, whose runs do not overlap.
     private final Map<StreamThread, FlushSchedule> schedules = new HashMap<>();
     private final long intervalMs;
     private final ScheduledExecutorService timer;
@@ -33,7 +33,8 @@ final class StoreFlushes implements AutoCloseable {
         this.applicationId = applicationId;
         this.intervalMs = intervalMs;
         this.threads = threads;
-        this.timer = Executors.newSingleThreadScheduledExecutor(StoreFlushes.daemon(applicationId + "-flush"));
+        // A flush of the global stores waits for their processors, and must not delay the others.
+        this.timer = Executors.newScheduledThreadPool(2, StoreFlushes.daemon(applicationId + "-flush"));
         long checkIntervalMs = Math.min(CHECK_INTERVAL_MS, intervalMs);
         timer.scheduleWithFixedDelay(this::flushWhatIsDue, checkIntervalMs, checkIntervalMs, TimeUnit.MILLISECONDS);
     }
@@ -61,7 +62,7 @@ final class StoreFlushes implements AutoCloseable {
             FlushSchedule schedule =
                     schedules.computeIfAbsent(thread, any -> new FlushSchedule(intervalMs, clock.millis()));
             if (schedule.isDue(clock.millis(), thread.unflushedChanges())) {
-                runAndLogFailure(thread::flushStores);
+                thread.flushStores(flush -> timer.execute(() -> runAndLogFailure(flush)));
             }
         }
     }

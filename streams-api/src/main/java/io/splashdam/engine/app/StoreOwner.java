@@ -4,24 +4,20 @@ import io.splashdam.state.KeyValueStore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a question be asked of one partition of a store where it may be asked: on the thread that owns it. */
+/** Runs queries on the partitions of a store, on the caller's thread. Thread-safe. */
 public interface StoreOwner {
     int partitions();
 
-    /** True when the partition is here. */
+    /** Returns false if a partition belongs to another instance. */
     default boolean has(int partition) {
         return partition < partitions();
     }
 
-    /** False while parts that are to be here are being restored: a question would wait for that. */
-    default boolean isRestored() {
-        return true;
-    }
-
-    /** Where a partition can be asked that is not {@linkplain #has here}, {@code host:port}; null: nobody says. */
+    /** Returns the {@code host:port} of the other instance that has a partition, or null if it is unknown. */
     default @Nullable String server(int partition) {
         return null;
     }
 
+    /** Runs a query like {@link KeyValueStore#read}. */
     <R> R ask(int partition, Function<KeyValueStore, R> question);
 }

@@ -33,7 +33,7 @@ public final class StoreQueries {
      * @param settings the settings of the application
      */
     public StoreQueries(AppThreads app, String store, Codec<?> keys, Codec<?> values, Map<String, ?> settings) {
-        this.partitions = new LocalPartitions(app, store, keys, values, QuerySettings.allowsCommittedReads(settings));
+        this.partitions = new LocalPartitions(app, store, keys, values);
         this.defaultLevel = QuerySettings.defaultLevel(settings);
     }
 

@@ -39,7 +39,7 @@ final class CommitCycle {
     private Runnable drainLocalPartitions = () -> {};
     private int flushStages;
     private Map<TopicPartition, Long> pendingOffsets = Map.of();
-    private boolean hasExternalStores;
+    private boolean isBlocking;
     private OutputTransaction.@Nullable PendingCommit pending;
 
     CommitCycle(
@@ -60,8 +60,8 @@ final class CommitCycle {
     void tasks(List<Task> upstreamFirst, Runnable drainLocalPartitions) {
         this.tasks = List.copyOf(upstreamFirst);
         this.drainLocalPartitions = drainLocalPartitions;
-        this.hasExternalStores =
-                tasks.stream().map(Task::stores).anyMatch(stores -> stores != null && stores.hasExternal());
+        this.isBlocking =
+                tasks.stream().map(Task::stores).anyMatch(stores -> stores != null && stores.needsBlockingCommit());
         this.flushStages = tasks.stream().mapToInt(Task::flushStages).max().orElse(0);
     }
 
@@ -69,9 +69,9 @@ final class CommitCycle {
         return tasks;
     }
 
-    /** Returns true if a task has a store of the application, whose commit must not include later changes. */
-    boolean hasExternalStores() {
-        return hasExternalStores;
+    /** Returns true if nothing may be processed during a commit; see {@link StateStores#needsBlockingCommit}. */
+    boolean isBlocking() {
+        return isBlocking;
     }
 
     boolean isPending() {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -59,7 +60,10 @@ public final class Engine implements AutoCloseable {
     /** The changelog positions of the stores when they were last written to their backends. */
     private volatile Map<TaskId, Long> writtenPositions = Map.of();
 
-    private volatile Set<TaskId> runningTaskIds = Set.of();
+    /** The running tasks, for other threads. */
+    private volatile Map<TaskId, Task> running = Map.of();
+
+    private final InputOffsets inputOffsets = new InputOffsets();
 
     /** Creates an engine that obtains its transaction from the log client. */
     public Engine(
@@ -133,6 +137,7 @@ public final class Engine implements AutoCloseable {
         run(upstreamFirst);
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
         committed.forEach(taskRunner::onStarted);
+        inputOffsets.onCommitted(committed);
         taskRunner.resume();
         startOffsets.checkCommitted(taskRunner.inputs(), committed, taskRunner.tasks());
         Map<TopicPartition, Long> start = startOffsets.of(taskRunner.inputs(), committed, taskRunner.nowMs());
@@ -190,6 +195,7 @@ public final class Engine implements AutoCloseable {
             }
         }
         restored.committed().forEach(taskRunner::onStarted);
+        inputOffsets.onCommitted(restored.committed());
         taskRunner.resume();
         positions.putAll(restored.offsets());
         unflushedChanges += restored.replayed();
@@ -230,7 +236,7 @@ public final class Engine implements AutoCloseable {
     private void run(List<Task> upstreamFirst) {
         taskRunner.setTaskOrder(upstreamFirst);
         commitCycle.tasks(upstreamFirst, taskRunner::drain);
-        runningTaskIds = upstreamFirst.stream().map(Task::id).collect(Collectors.toUnmodifiableSet());
+        running = upstreamFirst.stream().collect(Collectors.toUnmodifiableMap(Task::id, task -> task));
     }
 
     /**
@@ -243,7 +249,12 @@ public final class Engine implements AutoCloseable {
 
     /** Returns the ids of the running tasks. May be called by any thread. */
     public Set<TaskId> taskIds() {
-        return runningTaskIds;
+        return running.keySet();
+    }
+
+    /** Returns the offsets that have been read and committed. May be called by any thread. */
+    public InputOffsets inputOffsets() {
+        return inputOffsets;
     }
 
     private IntStream partitions(SubTopology part, IntPredicate isAssigned) {
@@ -275,6 +286,7 @@ public final class Engine implements AutoCloseable {
 
     /** Adds a copy of a batch to the queue of its partition. */
     public void add(SourceBatch batch) {
+        inputOffsets.onRead(batch);
         taskRunner.flow().add(batch);
     }
 
@@ -445,7 +457,7 @@ public final class Engine implements AutoCloseable {
         }
         committing.putAll(nextOffsets);
         taskRunner.onCommitBegun();
-        if (commitCycle.isComplete() || commitCycle.hasExternalStores()) {
+        if (commitCycle.isComplete() || commitCycle.isBlocking()) {
             finishCommit();
         }
     }
@@ -472,6 +484,7 @@ public final class Engine implements AutoCloseable {
         if (commitCycle.isPending()) {
             commitCycle.finish(taskRunner.nowMs());
             repartitionPurge.committed(committing, taskRunner.nowMs());
+            inputOffsets.onCommitted(committing);
             committing.clear();
             hasCommitted = true;
         }
@@ -479,20 +492,39 @@ public final class Engine implements AutoCloseable {
 
     /** Returns the partitions of a store that this engine has. */
     public List<KeyValueStore> store(String name) {
-        return taskRunner.store(name);
+        return running.keySet().stream()
+                .map(TaskId::partition)
+                .distinct()
+                .sorted()
+                .map(partition -> store(name, partition))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
-    /** Returns a partition of a store, or null if this engine does not have the task. */
+    /**
+     * Returns a partition of a store, or null if this engine does not have the task. May be called by any thread, which
+     * must then use {@link KeyValueStore#read}.
+     */
     public @Nullable KeyValueStore store(String name, int partition) {
-        return taskRunner.store(name, partition);
+        for (Task task : running.values()) {
+            StateStores opened = task.stores();
+            if (opened != null && task.id().partition() == partition) {
+                for (KeyValueStore store : opened.all()) {
+                    if (store.name().equals(name)) {
+                        return store;
+                    }
+                }
+            }
+        }
+        return null;
     }
 
     /**
      * Returns the number of dropped records for each task since it was created, like Kafka Streams' metric {@code
-     * dropped-records-total}.
+     * dropped-records-total}. May be called by any thread.
      */
     public Map<TaskId, Long> droppedCounts() {
-        return taskRunner.droppedCounts();
+        return running.values().stream().collect(Collectors.toMap(Task::id, Task::droppedCount));
     }
 
     /** Returns the sum of {@link #droppedCounts}. */
@@ -532,7 +564,7 @@ public final class Engine implements AutoCloseable {
      */
     public void flushStores() {
         Map<TaskId, Long> flushed = writtenPositions;
-        for (Task task : commitCycle.tasks()) {
+        for (Task task : running.values()) {
             StateStores opened = task.stores();
             if (opened != null) {
                 opened.flush();

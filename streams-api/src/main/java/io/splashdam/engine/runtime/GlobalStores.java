@@ -21,6 +21,7 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  *                                         ▲ read by any thread
  * </pre>
  *
- * <p>One thread fills the stores, and any thread may read them. All access is guarded by the lock of this object,
- * because a store on the heap supports one reader at a time. The lock is held for one batch of records or keys.
+ * <p>One thread fills the stores, and another one flushes them. The lock of this object keeps them apart. Readers do not
+ * need it, so that they do not wait for the processor of a store.
  */
 public final class GlobalStores implements AutoCloseable {
     /** The heap size for the changed and recently used entries of one global store. */
@@ -56,7 +58,7 @@ public final class GlobalStores implements AutoCloseable {
     private final LogClient logClient;
     private final StoreOpener opener;
     private final Map<String, FilledStore> byTopic = new LinkedHashMap<>();
-    private final Map<String, FilledStore> byStore = new HashMap<>();
+    private final Map<String, FilledStore> byStore = new ConcurrentHashMap<>();
     /** The end offsets at the start, of those partitions that have not been read up to there. */
     private final Map<TopicPartition, Long> unreachedEnds = new HashMap<>();
 
@@ -116,8 +118,9 @@ public final class GlobalStores implements AutoCloseable {
             int partitions = partitions(part);
             FilledStore store = open(part, nowMs);
             byTopic.put(topic, store);
-            byStore.put(store.store(), store);
             offsets.putAll(offsets(store, topic, partitions, nowMs));
+            // From now on the store is read, and must not be discarded.
+            byStore.put(store.store(), store);
         }
         if (unreachedEnds.isEmpty()) {
             filled.countDown();
@@ -315,12 +318,16 @@ public final class GlobalStores implements AutoCloseable {
         }
     }
 
-    private synchronized <R> R read(String name, Function<KeyValueStore, R> query) {
+    private <R> R read(String name, Function<KeyValueStore, R> query) {
         FilledStore store = byStore.get(name);
-        if (store == null || isClosed) {
-            throw new IllegalStateException("The application is not running");
+        if (store == null) {
+            throw notOpen(name);
         }
-        return query.apply(store.stores().store(name));
+        return store.stores().store(name).read(query, () -> notOpen(name));
+    }
+
+    private static RuntimeException notOpen(String name) {
+        return new StateStoreNotAvailableException("Global store " + name + " is not open");
     }
 
     /** Makes all processed changes durable. Called by a housekeeping thread. */

@@ -5,9 +5,6 @@ import io.splashdam.engine.metrics.ThreadMetrics;
 import io.splashdam.engine.metrics.ThreadState;
 import io.splashdam.state.DamagedStateException;
 import io.splashdam.state.KeyValueStore;
-import io.splashdam.streams.errors.InvalidStateStoreException;
-import io.splashdam.streams.errors.StateStoreMigratedException;
-import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.List;
@@ -15,19 +12,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the thread that runs an engine. It polls the source, processes records, commits, and executes requests of other
- * threads. After a failed commit it creates a new engine, which continues from the last successful commit.
+ * Runs the thread that runs an engine. It polls the source, processes records and commits.
+ * After a failed commit it creates a new engine, which continues from the last successful commit.
  *
- * <p>All state belongs to this thread, except the mailbox and the volatile fields. The thread is never interrupted.
+ * <p>All state belongs to this thread, except the volatile fields. The thread is never interrupted.
  */
 public final class StreamThread {
     private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
@@ -59,7 +56,6 @@ public final class StreamThread {
     private final WorkLimit cacheLimit;
 
     private final Thread thread;
-    private final EngineRequests mailbox = new EngineRequests(() -> this.engine);
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
@@ -71,7 +67,9 @@ public final class StreamThread {
     private long fencingIsFatalUntilMs = Long.MIN_VALUE;
     private long loggedDroppedCount;
     private long nextDroppedLogMs;
-    private volatile @Nullable CompletableFuture<@Nullable Void> writeRequest;
+    /** Not null while a flush of the stores is requested. */
+    private volatile @Nullable Executor storeFlusher;
+
     private volatile @Nullable EndInputRequest endInputRequest;
     private volatile boolean isClosing;
     private volatile boolean isKeepingMembership;
@@ -138,7 +136,6 @@ public final class StreamThread {
     }
 
     private void run() {
-        mailbox.attach();
         metrics = ThreadMetrics.of(appMetrics, name(), this::state);
         Throwable failure = null;
         boolean isContinuing = true;
@@ -167,7 +164,7 @@ public final class StreamThread {
         }
         try {
             failure = closeResources(failure);
-            rejectRequests();
+            rejectEndInput();
             metrics.close();
             listener.ended(failure);
         } finally {
@@ -265,7 +262,6 @@ public final class StreamThread {
             startReadyTasks();
             countTasks();
             logDroppedRecords();
-            mailbox.executeAll();
             writeStoresIfRequested();
             endInputIfRequested();
             engine.finishCommitIfComplete();
@@ -331,11 +327,11 @@ public final class StreamThread {
     }
 
     private void writeStoresIfRequested() {
-        CompletableFuture<@Nullable Void> request = writeRequest;
-        if (request != null && tasks.canCommit()) {
+        Executor flusher = storeFlusher;
+        if (flusher != null && tasks.canCommit()) {
             engine.writeStores();
-            writeRequest = null;
-            request.complete(null);
+            storeFlusher = null;
+            flusher.execute(engine::flushStores);
         }
     }
 
@@ -366,85 +362,26 @@ public final class StreamThread {
         return failure;
     }
 
-    private void rejectRequests() {
-        CompletableFuture<@Nullable Void> request = writeRequest;
-        if (request != null) {
-            // Closing has written the stores, or there is nothing to write.
-            request.complete(null);
-        }
+    private void rejectEndInput() {
         EndInputRequest end = endInputRequest;
         if (end != null) {
             end.done().complete(false);
         }
-        mailbox.rejectAll();
     }
 
-    /** Runs a query on a partition of a store, on the thread that owns it. May be called by any thread. */
-    public <R> CompletableFuture<R> query(String store, int partition, Function<KeyValueStore, R> query) {
-        return query(engine -> {
-            KeyValueStore part = engine.store(store, partition);
-            if (part == null) {
-                throw new IllegalStateException("Partition " + partition + " of store " + store
-                        + (tasks.isStandby()
-                                ? " is not active on this node; query the node that runs the application"
-                                : " is not on this thread"));
-            }
-            return query.apply(part);
-        });
+    /** Returns {@link Engine#store(String, int)}. May be called by any thread. */
+    public @Nullable KeyValueStore store(String name, int partition) {
+        return engine.store(name, partition);
     }
 
-    /**
-     * Runs a query on a partition of a store and waits for its result. May be called by any thread.
-     *
-     * @param isCommitted true if no commit may be pending during the query
-     * @throws InvalidStateStoreException if this thread does not have the partition, or does not answer in time
-     */
-    public <R> R read(String store, int partition, boolean isCommitted, Function<KeyValueStore, R> query) {
-        Supplier<String> gone = () -> "Partition " + partition + " of store " + store + " is no longer on " + name()
-                + " and may have migrated to another instance";
-        Function<Engine, R> request = current -> {
-            KeyValueStore part = hasEnded ? null : current.store(store, partition);
-            if (part == null || !part.isOpen()) {
-                throw hasEnded
-                        ? new StateStoreNotAvailableException(gone.get())
-                        : new StateStoreMigratedException(gone.get());
-            }
-            return query.apply(part);
-        };
-        try {
-            return EngineRequests.await(query(request, isCommitted), name());
-        } catch (IllegalStateException e) {
-            throw hasEnded ? new StateStoreNotAvailableException(gone.get(), e) : e;
-        }
+    /** Returns {@link Engine#inputOffsets}. May be called by any thread. */
+    public InputOffsets inputOffsets() {
+        return engine.inputOffsets();
     }
 
     /** Returns true if this thread runs the task. May be called by any thread. */
     public boolean runs(TaskId task) {
         return engine.taskIds().contains(task);
-    }
-
-    /**
-     * Returns false while the stores are being restored, because a query would have to wait for that. May be called by
-     * any thread.
-     */
-    public boolean hasTasks() {
-        return !engine.taskIds().isEmpty();
-    }
-
-    private <R> CompletableFuture<R> query(Function<Engine, R> query) {
-        return query(query, false);
-    }
-
-    private <R> CompletableFuture<R> query(Function<Engine, R> query, boolean isCommitted) {
-        CompletableFuture<R> future = mailbox.add(query, isCommitted);
-        if (future.isDone()) {
-            return future;
-        }
-        wakeup();
-        if (hasEnded) {
-            rejectRequests();
-        }
-        return future;
     }
 
     /** Returns {@link Engine#unflushedChanges}. May be called by any thread. */
@@ -453,18 +390,14 @@ public final class StreamThread {
     }
 
     /**
-     * Makes the changes durable that the stores hold in memory, and waits for this. Called by a housekeeping thread,
-     * after {@link Listener#running}.
+     * Requests to make the changes durable that the stores hold in memory. Called by a
+     * housekeeping thread, after {@link Listener#running}.
+     *
+     * @param flusher waits for the disk, after this thread has written the changes
      */
-    public void flushStores() {
-        CompletableFuture<@Nullable Void> written = new CompletableFuture<>();
-        writeRequest = written;
+    public void flushStores(Executor flusher) {
+        storeFlusher = flusher;
         wakeup();
-        if (hasEnded) {
-            return;
-        }
-        written.join();
-        engine.flushStores();
     }
 
     /** Requests {@link Engine#endInput}. Only one request may be pending. May be called by any thread. */
@@ -473,14 +406,14 @@ public final class StreamThread {
         endInputRequest = new EndInputRequest(subTopology, node, done);
         wakeup();
         if (hasEnded) {
-            rejectRequests();
+            rejectEndInput();
         }
         return done;
     }
 
     /** Returns the current {@link Engine#droppedCounts}. May be called by any thread. */
-    public CompletableFuture<Map<TaskId, Long>> droppedCounts() {
-        return query(Engine::droppedCounts);
+    public Map<TaskId, Long> droppedCounts() {
+        return engine.droppedCounts();
     }
 
     /**
@@ -518,7 +451,7 @@ public final class StreamThread {
         if (isRunningAllTasks) {
             return ThreadState.RUNNING;
         }
-        return hasTasks() ? ThreadState.PARTITIONS_ASSIGNED : ThreadState.STARTING;
+        return taskIds().isEmpty() ? ThreadState.STARTING : ThreadState.PARTITIONS_ASSIGNED;
     }
 
     /** Returns true if the thread has ended. */

@@ -11,7 +11,6 @@ import io.splashdam.engine.task.TaskBuilder;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.SubTopology;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
@@ -387,44 +386,7 @@ final class TaskRunner {
         return nowMs;
     }
 
-    /** Returns the partitions of a store that this thread has. */
-    List<KeyValueStore> store(String name) {
-        return tasks.keySet().stream()
-                .map(task -> store(name, task.partition()))
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-    }
-
-    /** Returns a partition of a store, or null if this thread does not have the task. */
-    @Nullable
-    KeyValueStore store(String name, int partition) {
-        for (Task task : tasks.values()) {
-            StateStores opened = task.stores();
-            if (opened != null && task.id().partition() == partition) {
-                for (KeyValueStore store : opened.all()) {
-                    if (store.name().equals(name)) {
-                        return store;
-                    }
-                }
-            }
-        }
-        return null;
-    }
-
-    /**
-     * Returns the number of dropped records for each task since it was created, like Kafka Streams' metric {@code
-     * dropped-records-total}.
-     */
-    Map<TaskId, Long> droppedCounts() {
-        Map<TaskId, Long> counts = new LinkedHashMap<>();
-        for (Task task : tasks.values()) {
-            counts.put(task.id(), task.droppedCount());
-        }
-        return counts;
-    }
-
-    /** Returns the sum of {@link #droppedCounts}. */
+    /** Returns the number of records that the tasks have dropped. */
     long droppedCount() {
         long count = 0;
         for (Task task : tasks.values()) {

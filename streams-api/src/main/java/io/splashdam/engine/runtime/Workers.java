@@ -75,7 +75,6 @@ final class Workers implements AutoCloseable {
     public void close() {
         threads.shutdown();
         while (!threads.isTerminated()) {
-            EngineRequests.executeOwn();
             LockSupport.parkNanos(this, CLOSE_CHECK_NS);
         }
     }

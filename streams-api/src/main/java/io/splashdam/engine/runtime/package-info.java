@@ -10,7 +10,7 @@
  * </pre>
  *
  * <p>Each stream thread owns its engine, the tasks of this engine, its source and its transaction. Threads share no
- * state, except the global stores. Other threads send their requests to the mailbox of the stream thread.
+ * state, except the global stores. Queries read the stores on the threads of their callers (ADR 61).
  */
 @NullMarked
 package io.splashdam.engine.runtime;

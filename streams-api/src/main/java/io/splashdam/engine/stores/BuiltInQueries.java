@@ -1,5 +1,6 @@
 package io.splashdam.engine.stores;
 
+import io.splashdam.state.ExternalStore;
 import io.splashdam.state.InputPosition;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateException;
@@ -16,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the queries of KIP-796 on a partition of a built-in store. The position and the first page of the result are read
- * in one step. Later pages may reflect later records.
+ * Runs the queries of KIP-796 on a partition of a built-in store. The position is read first, so the result
+ * reflects at least the records up to it.
  */
 final class BuiltInQueries {
     private BuiltInQueries() {}
@@ -32,29 +33,37 @@ final class BuiltInQueries {
                     case SESSION -> WindowQueries.planSessions(access, query);
                     case VERSIONED -> VersionQueries.plan(access, query);
                 };
-        QueryResult<R> result = access.read(store -> {
-            if (plan.isEmpty() && store.external() instanceof DirectStore own) {
-                // The store checks the bound and reports its position itself.
-                return own.query(query, bound, config);
-            }
-            Position position = position(store, access.isCommitted());
-            InputPosition input = store.inputPosition();
-            int partition = input == null ? 0 : input.partition();
-            QueryResult<R> outcome;
-            if (plan.isEmpty()) {
-                outcome = QueryResult.forUnknownQueryType(query, view);
-            } else if (!satisfies(position, bound, partition)) {
-                outcome = QueryResult.notUpToBound(position, bound, partition);
-            } else {
-                outcome = execute(plan.get(), store.name());
-            }
-            outcome.setPosition(position);
-            return outcome;
-        });
+        ExternalStore external = access.<@Nullable ExternalStore>read(KeyValueStore::external);
+        // A store of the application checks the bound and reports its position itself.
+        QueryResult<R> result = plan.isEmpty() && external instanceof DirectStore own
+                ? own.query(query, bound, config)
+                : answer(view, access, query, plan, bound);
         if (config.isCollectExecutionInfo()) {
             result.addExecutionInfo("Handled in " + view.getClass() + " in " + (System.nanoTime() - startNs) + "ns");
         }
         return result;
+    }
+
+    /** The plan calls serdes, so it must not run within {@link StoreAccess#read}. */
+    private static <R> QueryResult<R> answer(
+            TaskStore view,
+            StoreAccess access,
+            Query<R> query,
+            Optional<Supplier<@Nullable Object>> plan,
+            PositionBound bound) {
+        Position position = access.read(store -> position(store, access.isCommitted()));
+        InputPosition input = access.<@Nullable InputPosition>read(KeyValueStore::inputPosition);
+        int partition = input == null ? 0 : input.partition();
+        QueryResult<R> outcome;
+        if (plan.isEmpty()) {
+            outcome = QueryResult.forUnknownQueryType(query, view);
+        } else if (!satisfies(position, bound, partition)) {
+            outcome = QueryResult.notUpToBound(position, bound, partition);
+        } else {
+            outcome = execute(plan.get(), view.name());
+        }
+        outcome.setPosition(position);
+        return outcome;
     }
 
     // The class of the query determines both the plan and the type of its result.

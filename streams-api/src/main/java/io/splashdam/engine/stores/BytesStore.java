@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the life cycle of the stores that the built-in suppliers create. Applications wrap them or use them in
  * tests; tasks open their built-in stores without them. Each has a backend of its own.
  *
- * <p>Thread-safe. The lock is necessary because queries reach a wrapped store directly, and not through the task's
- * thread.
+ * <p>Thread-safe. The lock is necessary because queries reach a wrapped store directly.
  */
 abstract class BytesStore implements StateStore {
     static final Codec<Bytes> KEYS = Codecs.forStore(Serdes.Bytes(), "");

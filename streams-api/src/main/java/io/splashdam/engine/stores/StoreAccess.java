@@ -65,7 +65,7 @@ public record StoreAccess(
     }
 
     <R> R read(Function<KeyValueStore, R> query) {
-        return isCommitted ? partition.readCommitted(query) : partition.read(query);
+        return partition.read(isCommitted ? store -> store.readCommitted(query) : query);
     }
 
     @Override

@@ -12,14 +12,14 @@ import java.util.Map;
  *   started ─► processed ─commit begins─► flushed ─commit ends─► committed
  * </pre>
  *
- * <p>Owned by the task's thread.
+ * <p>Written by the task's thread, and read by any thread. The maps are replaced, and never changed.
  */
 public final class TaskPosition {
     private final int partition;
-    private final Map<TopicPartition, Long> started = new HashMap<>();
-    private final Map<TopicPartition, Long> processed = new HashMap<>();
-    private Map<TopicPartition, Long> flushed = Map.of();
-    private Map<TopicPartition, Long> committed = Map.of();
+    private volatile Map<TopicPartition, Long> started = Map.of();
+    private volatile Map<TopicPartition, Long> processed = Map.of();
+    private volatile Map<TopicPartition, Long> flushed = Map.of();
+    private volatile Map<TopicPartition, Long> committed = Map.of();
 
     TaskPosition(int partition) {
         this.partition = partition;
@@ -28,19 +28,24 @@ public final class TaskPosition {
     /** Records the committed offset from which an input is read. The restored stores reflect all records before it. */
     public void onStarted(TopicPartition input, long nextOffset) {
         if (nextOffset > 0) {
-            started.put(input, nextOffset - 1);
+            started = with(started, input, nextOffset - 1);
         }
     }
 
     /** Records the offset of the last record of an input that has been processed. */
     public void onProcessed(TopicPartition input, long lastOffset) {
-        processed.put(input, lastOffset);
+        processed = with(processed, input, lastOffset);
+    }
+
+    private static Map<TopicPartition, Long> with(
+            Map<TopicPartition, Long> offsets, TopicPartition input, long offset) {
+        Map<TopicPartition, Long> copy = new HashMap<>(offsets);
+        copy.put(input, offset);
+        return copy;
     }
 
     void onCommitBegun() {
-        if (!flushed.equals(processed)) {
-            flushed = Map.copyOf(processed);
-        }
+        flushed = processed;
     }
 
     void onCommitted() {

@@ -4,6 +4,8 @@ import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.state.ByteSink;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Reads values from a global table. Owned by the task's thread. */
 final class SharedLookup implements TableView.Lookup {
@@ -21,12 +23,8 @@ final class SharedLookup implements TableView.Lookup {
     @Override
     public TableView.Found find(Field key, TableView.Version version, long timestampMs) {
         Field bytes = key.serialized(keySerde, buffer);
-        return shared.read(store -> {
-            int slot = store.slot(bytes.bytes(), bytes.at(), bytes.length());
-            store.load();
-            // Another thread may change the value as soon as this function has returned.
-            TableView.Found found = TableView.Found.in(store, slot, valueSerde);
-            return new TableView.Found(found.value().copy(), found.timestampMs());
-        });
+        byte[] wanted = Arrays.copyOfRange(bytes.bytes(), bytes.at(), bytes.at() + bytes.length());
+        byte[] value = shared.<byte @Nullable []>read(store -> store.get(wanted));
+        return value == null ? TableView.Found.NOTHING : TableView.Found.in(value, 0, value.length, valueSerde);
     }
 }

@@ -16,8 +16,8 @@ import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.TimestampedBytesStore;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class BytesTable {
     /** Null if only the application knows how to read the store. */
     private final @Nullable BytesAccess access;
 
-    private final Map<Bytes, byte[]> times = new HashMap<>();
+    private final Map<Bytes, byte[]> times = new ConcurrentHashMap<>();
 
     BytesTable(StoreSpec spec, StateStore store, OwnStoreContext context) {
         this.spec = spec;
