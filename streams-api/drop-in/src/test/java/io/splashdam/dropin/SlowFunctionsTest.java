@@ -95,7 +95,7 @@ class SlowFunctionsTest {
                 .containsKeys(goal, "longest query")
                 .containsEntry("has failed", "false")
                 .containsEntry("has closed", String.valueOf(!scenario.equals("blocked")));
-        assertThat(Long.parseLong(result.getProperty("commits"))).isGreaterThanOrEqualTo(5);
+        assertThat(Long.parseLong(result.getProperty("commits"))).isGreaterThanOrEqualTo(SlowApplication.MIN_COMMITS);
     }
 
     /** A run of the application on a broker of its own. */

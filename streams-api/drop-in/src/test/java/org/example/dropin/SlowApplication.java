@@ -35,6 +35,9 @@ import org.apache.kafka.streams.kstream.Materialized;
  * A time that is missing in the result was not reached.
  */
 public final class SlowApplication {
+    /** The number of commits that each scenario waits for. */
+    public static final int MIN_COMMITS = 5;
+
     private static final int PARTITIONS = 2;
     private static final long COMMITS_OBSERVED_MS = 5_000;
     private static final long PATIENCE_MS = 20_000;
@@ -102,6 +105,7 @@ public final class SlowApplication {
             work();
         });
         observe("second has work", PATIENCE_MS, () -> hasWork.getCount() == 0);
+        observe("", PATIENCE_MS, () -> commits >= MIN_COMMITS);
         close(streams, CLOSE_TIMEOUT);
     }
 
@@ -125,7 +129,7 @@ public final class SlowApplication {
         long commitsBefore = commits;
         longestGapMs = 0;
         longestQueryMs.set(-1);
-        observe("other thread commits", PATIENCE_MS, () -> commits >= commitsBefore + 5);
+        observe("other thread commits", PATIENCE_MS, () -> commits >= commitsBefore + MIN_COMMITS);
         query(streams);
         close(streams, BLOCKED_CLOSE_TIMEOUT);
     }
