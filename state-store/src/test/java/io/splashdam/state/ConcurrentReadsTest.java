@@ -27,10 +27,14 @@ class ConcurrentReadsTest {
     private static final int MIN_QUERIES = 500;
     private static final int ROUNDS_PER_COMMIT = 3;
     private static final long RETENTION_MS = 40;
+
+    /** With short segments, the expired windows are deleted before they fill a page. */
+    private static final StoreShape WINDOWS = new StoreShape(StoreShape.Kind.WINDOW, RETENTION_MS, 10, false);
+
     private static final List<StoreSpec> SPECS = List.of(
             new StoreSpec("counts", ValueLayout.PLAIN, false),
             new StoreSpec("versions", ValueLayout.PLAIN, false, StoreShape.versioned(RETENTION_MS, 10)),
-            new StoreSpec("windows", ValueLayout.PLAIN, false, StoreShape.window(RETENTION_MS, false)));
+            new StoreSpec("windows", ValueLayout.PLAIN, false, WINDOWS));
 
     private StateStores stores;
     private volatile int committedRound;
