@@ -390,13 +390,13 @@ public class KafkaStreams implements AutoCloseable {
     /** Returns the instances that have an {@code application.server}, with their tasks. */
     public Collection<StreamsMetadata> metadataForAllStreamsClients() {
         expectStarted();
-        return app.running().instances().all();
+        return app.started().instances().all();
     }
 
     /** Returns the instances that have an active or standby partition of a store. */
     public Collection<StreamsMetadata> streamsMetadataForStore(String storeName) {
         expectStarted();
-        return app.running().instances().having(storeName);
+        return app.started().instances().having(storeName);
     }
 
     /** Returns the instances that have a key, or null if there is no such store. */
@@ -434,20 +434,20 @@ public class KafkaStreams implements AutoCloseable {
 
     private @Nullable KeyQueryMetadata metadataForKey(String store, IntUnaryOperator partition) {
         expectStarted();
-        return app.running().instances().ofKey(store, partition, app.server());
+        return app.started().instances().ofKey(store, partition, app.server());
     }
 
-    /** Returns the threads of this instance with their tasks. */
+    /** Returns the threads of this instance with their tasks, and the offsets that they know. */
     public Set<ThreadMetadata> metadataForLocalThreads() {
-        return state().isRunningOrRebalancing() ? app.running().threadMetadata() : Set.of();
+        return state().isRunningOrRebalancing() ? app.started().threadMetadata() : Set.of();
     }
 
     /**
      * Returns the lag of each store of this instance, by name and partition. It includes standbys and stores that are
-     * being restored.
+     * being restored. Requests the end offsets from the brokers.
      */
     public Map<String, Map<Integer, LagInfo>> allLocalStorePartitionLags() {
-        return state().isRunningOrRebalancing() ? app.running().lags() : Map.of();
+        return state().isRunningOrRebalancing() ? app.started().lags() : Map.of();
     }
 
     /**
@@ -466,16 +466,17 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one, or has not ended in
-     * time. Must not be called by a stream thread.
+     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one. Must not be
+     * called by a stream thread.
      */
     public Optional<String> removeStreamThread() {
         return removeStreamThread(FOREVER);
     }
 
     /**
-     * Stops the newest stream thread and returns its name. Returns nothing if it is the last one, or has not ended in
-     * time. Must not be called by a stream thread.
+     * Stops the newest stream thread like {@link #removeStreamThread()}.
+     *
+     * @throws org.apache.kafka.common.errors.TimeoutException if the thread has not ended in time
      */
     public Optional<String> removeStreamThread(Duration timeout) {
         try {
