@@ -1,10 +1,11 @@
 package io.splashdam.dropin;
 
-import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.example.dropin.random.RandomProgram;
 import org.junit.jupiter.api.Tag;
@@ -12,16 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs random topologies with random input on both libraries, and compares descriptions, internal topics, output
- * records, store contents and exceptions.
+ * Runs random topologies with random input on both libraries, and compares descriptions, internal topics, the calls
+ * of functions, output records, store contents and exceptions.
  *
  * <p>{@code -Drandom.first=N} sets the first seed and {@code -Drandom.seeds=N} their number. {@code
  * -Drandom.trace=true} prints the exceptions of the topologies.
  */
 class RandomTopologiesTest {
-    private static final int LINES_BEFORE = 20;
-    private static final int LINES_AFTER = 6;
-
     @TempDir
     Path state;
 
@@ -39,41 +37,38 @@ class RandomTopologiesTest {
     @SuppressWarnings("unchecked")
     private void compare(int defaultCount) throws Exception {
         long first = Long.getLong("random.first", 0);
+        List<Long> failed = new ArrayList<>();
         try (URLClassLoader loader = Library.SPLASHDAM.loader()) {
             Method ours =
                     loader.loadClass(RandomProgram.class.getName()).getMethod("transcript", long.class, String.class);
             for (long seed = first; seed < first + Integer.getInteger("random.seeds", defaultCount); seed++) {
                 List<String> expected = RandomProgram.transcript(seed, state.toString());
                 var found = (List<String>) Library.invoke(loader, ours, seed, state.toString());
-                if (!found.equals(expected) && !expected.contains(RandomProgram.OPTIMIZER_FAILED)) {
-                    fail(report(seed, expected, found));
+                // The lists of steps differ if one library rejects a step earlier than the other.
+                if (!withoutSteps(found).equals(withoutSteps(expected))
+                        && !expected.contains(RandomProgram.OPTIMIZER_FAILED)) {
+                    System.out.println(report(seed, expected, found));
+                    failed.add(seed);
                 }
             }
         }
+        assertThat(failed)
+                .as("the seeds that differ; their reports have been printed")
+                .isEmpty();
+    }
+
+    private static List<String> withoutSteps(List<String> transcript) {
+        return transcript.subList(1, transcript.size());
     }
 
     private static String report(long seed, List<String> expected, List<String> found) {
-        int line = 0;
-        while (line < Math.min(expected.size(), found.size())
-                && expected.get(line).equals(found.get(line))) {
-            line++;
-        }
         return String.join(
                 "\n",
                 "Seed " + seed + " differs. Repeat it with: mvn -Dfast -pl streams-api/drop-in -am verify"
                         + " -Dtest=RandomTopologiesTest -Dsurefire.failIfNoSpecifiedTests=false -Drandom.seeds=1"
                         + " -Drandom.first=" + seed,
-                lines(expected, 0, Math.min(2, line)),
-                "Both libraries:",
-                lines(expected, Math.max(2, line - LINES_BEFORE), line),
-                "Then Kafka Streams:",
-                lines(expected, line, line + LINES_AFTER),
-                "But Splashdam:",
-                lines(found, line, line + LINES_AFTER));
-    }
-
-    private static String lines(List<String> transcript, int from, int to) {
-        int end = Math.min(to, transcript.size());
-        return String.join("\n", transcript.subList(Math.min(from, end), end));
+                expected.get(0),
+                expected.get(1),
+                Transcripts.difference(withoutSteps(expected), withoutSteps(found)));
     }
 }

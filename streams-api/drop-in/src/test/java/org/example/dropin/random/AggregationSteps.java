@@ -1,6 +1,7 @@
 package org.example.dropin.random;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -9,6 +10,7 @@ import org.apache.kafka.streams.kstream.Aggregator;
 import org.apache.kafka.streams.kstream.CogroupedKStream;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.Grouped;
+import org.apache.kafka.streams.kstream.Initializer;
 import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
@@ -27,7 +29,12 @@ import org.apache.kafka.streams.processor.StateStore;
 
 /** Adds the aggregations of streams. */
 record AggregationSteps(Parts parts, Choices choices, Functions functions) {
-    private static final Merger<String, String> MERGER = (key, one, other) -> Functions.text(one + "|" + other);
+    /** The retention of a store of windows or sessions. The short one is the default. */
+    private enum Retention {
+        LONG,
+        SHORT,
+        SHORT_WITHOUT_CACHE
+    }
 
     Map<String, Runnable> all() {
         Map<String, Runnable> steps = new TreeMap<>();
@@ -42,10 +49,25 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
     private KGroupedStream<String, String> grouped() {
         KStream<String, String> stream = parts.stream();
         Grouped<String, String> how = Grouped.with(choices.nameOrNull("group"), parts.serde(), parts.serde());
-        return choices.option(3, "groupBy") ? stream.groupBy(functions.key(), how) : stream.groupByKey(how);
+        if (!choices.option(3, "groupBy")) {
+            return stream.groupByKey(how);
+        }
+        parts.limit(Defined.RECORDS);
+        return stream.groupBy(functions.key(), how);
+    }
+
+    private Aggregator<String, String, String> aggregator(String sign, boolean mayDelete) {
+        return parts.isOrdered() ? functions.aggregator(sign, mayDelete) : Functions.sum(sign.charAt(0));
+    }
+
+    private Merger<String, String> merger() {
+        return parts.isOrdered() ? functions.merger() : Functions.sums();
     }
 
     private Reducer<String> reducer(boolean mayDelete) {
+        if (!parts.isOrdered()) {
+            return Functions.greatest();
+        }
         Aggregator<String, String, String> aggregator = functions.aggregator("+", mayDelete);
         return (all, value) -> aggregator.apply("", value, all);
     }
@@ -55,74 +77,94 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
         do {
             if (choices.option(3, "count")) {
                 KTable<String, Long> counts =
-                        choices.oneIn(3) ? grouped.count() : grouped.count(parts.forCounts(parts.store()));
+                        choices.oneIn(3) ? grouped.count() : grouped.count(parts.forCounts(parts.store("store")));
                 parts.add(parts.asText(counts));
             } else if (choices.option(2, "reduce")) {
                 parts.add(grouped.reduce(reducer(true), parts.keyValueStore()));
             } else {
                 parts.add(grouped.aggregate(
-                        () -> "0", functions.aggregator("+", true), parts.named(), parts.keyValueStore()));
+                        functions.initializer(), aggregator("+", true), parts.named(), parts.keyValueStore()));
             }
         } while (choices.option(4, "again"));
     }
 
     // Kafka Streams throws a NullPointerException after the aggregator of a sliding window has returned null.
     private void aggregate(TimeWindowedKStream<String, String> all, boolean isSliding) {
-        boolean isOnClose = choices.option(4, "on close");
+        boolean isOnClose = parts.isOrdered() && choices.option(4, "on close");
         TimeWindowedKStream<String, String> windowed = isOnClose ? all.emitStrategy(EmitStrategy.onWindowClose()) : all;
+        // With the shortest retention, Kafka Streams deletes closed windows before it has emitted them.
+        Retention retention = isOnClose ? Retention.LONG : retention(Retention.values());
+        KTable<Windowed<String>, String> windows;
         if (choices.option(3, "count")) {
-            addWindows(parts.asText(windowed.count(parts.forCounts(windowStore(isOnClose)))), isSliding);
+            windows = parts.asText(windowed.count(parts.forCounts(store("windows", retention))));
         } else if (choices.option(2, "reduce")) {
-            addWindows(windowed.reduce(reducer(!isSliding), windowStore(isOnClose)), isSliding);
+            windows = windowed.reduce(reducer(!isSliding), store("windows", retention));
         } else {
-            addWindows(
-                    windowed.aggregate(() -> "0", functions.aggregator("+", !isSliding), windowStore(isOnClose)),
-                    isSliding);
+            windows = windowed.aggregate(
+                    functions.initializer(), aggregator("+", !isSliding), store("windows", retention));
         }
+        addWindows(windows, isSliding);
     }
 
     private void aggregate(SessionWindowedKStream<String, String> all) {
-        boolean isOnClose = choices.option(4, "on close");
+        boolean isOnClose = parts.isOrdered() && choices.option(4, "on close");
         SessionWindowedKStream<String, String> windowed =
                 isOnClose ? all.emitStrategy(EmitStrategy.onWindowClose()) : all;
+        Retention retention = isOnClose ? Retention.LONG : retention(Retention.values());
+        KTable<Windowed<String>, String> sessions;
         if (choices.option(3, "count")) {
-            addWindows(parts.asText(windowed.count(parts.forCounts(windowStore(isOnClose)))));
-        } else if (choices.option(2, "reduce")) {
-            addWindows(windowed.reduce(reducer(true), windowStore(isOnClose)));
+            sessions = parts.asText(windowed.count(parts.forCounts(store("sessions", retention))));
+        } else if (parts.isOrdered() && choices.option(2, "reduce")) {
+            // A null value extends a session, but begins none. The result therefore depends on the order.
+            sessions = windowed.reduce(reducer(true), store("sessions", retention));
         } else {
-            addWindows(windowed.aggregate(() -> "0", functions.aggregator("+", true), MERGER, windowStore(isOnClose)));
+            sessions = windowed.aggregate(
+                    functions.initializer(), aggregator("+", true), merger(), store("sessions", retention));
         }
+        addChangesOfExpired(sessions, retention, false);
     }
 
     private void cogroup() {
         int kind = choices.below(6);
         boolean isSliding = kind == 1;
-        CogroupedKStream<String, String> cogroup = grouped().cogroup(functions.aggregator("+", !isSliding));
-        cogroup = cogroup.cogroup(grouped(), functions.aggregator("*", !isSliding));
-        switch (kind) {
-            case 0 -> addWindows(cogroup.windowedBy(timeWindows()).aggregate(() -> "0", windowStore(true)));
-            case 1 -> addWindows(cogroup.windowedBy(slidingWindows()).aggregate(() -> "0", windowStore(true)), true);
-            case 2 -> addWindows(cogroup.windowedBy(sessionWindows()).aggregate(() -> "0", MERGER, windowStore(true)));
-            case 3 -> parts.add(cogroup.aggregate(() -> "0", parts.named(), parts.keyValueStore()));
-            default -> parts.add(cogroup.aggregate(() -> "0", parts.keyValueStore()));
+        KGroupedStream<String, String> first = grouped();
+        KGroupedStream<String, String> second = grouped();
+        CogroupedKStream<String, String> cogroup =
+                first.cogroup(aggregator("+", !isSliding)).cogroup(second, aggregator("*", !isSliding));
+        Initializer<String> initializer = functions.initializer();
+        if (kind >= 3) {
+            parts.add(
+                    kind == 3
+                            ? cogroup.aggregate(initializer, parts.named(), parts.keyValueStore())
+                            : cogroup.aggregate(initializer, parts.keyValueStore()));
+            return;
         }
+        // Without its cache, Kafka Streams deletes windows that are still open for one of the streams.
+        Retention retention = parts.hasCaches ? retention(Retention.LONG, Retention.SHORT) : Retention.LONG;
+        KTable<Windowed<String>, String> windows = switch (kind) {
+            case 0 -> cogroup.windowedBy(timeWindows()).aggregate(initializer, store("windows", retention));
+            case 1 -> cogroup.windowedBy(slidingWindows()).aggregate(initializer, store("windows", retention));
+            default ->
+                cogroup.windowedBy(sessionWindows()).aggregate(initializer, merger(), store("sessions", retention));
+        };
+        addChangesOfExpired(windows, retention, isSliding);
     }
 
-    /**
-     * Returns a store for windows or sessions.
-     *
-     * @param isRetained true for a long retention. With the shortest one, Kafka Streams deletes closed windows before
-     *     {@code onWindowClose()} has emitted them, and windows that are still open for one stream of a cogroup.
-     */
-    private <V, S extends StateStore> Materialized<String, V, S> windowStore(boolean isRetained) {
-        Materialized<String, V, S> store = parts.store();
+    private Retention retention(Retention... all) {
+        Retention retention = choices.of(List.of(all));
+        choices.note(retention.toString());
+        return retention;
+    }
+
+    private <V, S extends StateStore> Materialized<String, V, S> store(String kind, Retention retention) {
+        Materialized<String, V, S> store = parts.store(kind);
         // The default serde would be applied to windowed keys in suppress().
         store.withKeySerde(Objects.requireNonNullElse(parts.serde(), Serdes.String()));
-        if (isRetained || choices.option(2, "long retention")) {
-            return store.withRetention(Duration.ofHours(1));
-        }
-        // The cache of Kafka Streams still returns windows that have expired.
-        return store.withCachingDisabled();
+        return switch (retention) {
+            case LONG -> store.withRetention(Duration.ofHours(1));
+            case SHORT -> store.withCachingEnabled();
+            case SHORT_WITHOUT_CACHE -> store.withCachingDisabled();
+        };
     }
 
     private TimeWindows timeWindows() {
@@ -139,11 +181,19 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
     }
 
     private Duration grace() {
-        return choices.ms("grace", 0, 5, 30);
+        return parts.isOrdered() ? choices.ms("grace", 0, 5, 30) : Parts.NEVER_LATE;
     }
 
-    private void addWindows(KTable<Windowed<String>, String> windows) {
-        addWindows(windows, false);
+    /**
+     * Adds a table whose windows can change after they have expired. The cache of Kafka Streams then loses their
+     * deletions and old values if a commit has come in between. Splashdam forwards them.
+     */
+    private void addChangesOfExpired(KTable<Windowed<String>, String> windows, Retention retention, boolean isSliding) {
+        if (retention != Retention.SHORT || !parts.hasCaches) {
+            addWindows(windows, isSliding);
+        } else if (!parts.isOnBroker) {
+            addStream(windows.toStream().filter((key, value) -> value != null));
+        }
     }
 
     private void addWindows(KTable<Windowed<String>, String> windows, boolean isSliding) {
@@ -153,12 +203,20 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
         if (!isSliding && choices.option(6, "filter")) {
             table = table.filter(functions.predicate());
         }
+        if (!parts.isOrdered() || parts.dependsOnCommits()) {
+            parts.addSink(table);
+            return;
+        }
         if (choices.option(3, "until the window closes")) {
             table = table.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()));
         }
+        addStream(table.toStream());
+    }
+
+    private void addStream(KStream<Windowed<String>, String> windows) {
         KeyValueMapper<Windowed<String>, String, String> withWindow = (key, value) -> value == null
                 ? null
                 : key.window().start() + ".." + key.window().end() + "=" + value;
-        parts.add(table.toStream().mapValues(withWindow::apply).selectKey((key, value) -> key.key()));
+        parts.addMoved(windows.mapValues(withWindow::apply).selectKey((key, value) -> key.key()));
     }
 }

@@ -2,70 +2,235 @@ package org.example.dropin.random;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Named;
+import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 
-/** Holds the streams and tables of the topology that is being generated. All keys and values are strings. */
+/**
+ * Holds the streams and tables of the topology that is being generated. All keys and values are strings.
+ *
+ * <p>For a broker, it tracks how much of each is {@link Defined}. A step can define at most as much as its inputs, and
+ * chooses operators and functions whose results are still defined.
+ */
 final class Parts {
+    static final String APPLICATION_ID = "app";
+
+    /** A grace period or retention that is longer than the input. */
+    static final Duration NEVER_LATE = Duration.ofMinutes(10);
+
+    private static final int MAX_STEPS = 7;
+
     final StreamsBuilder builder = new StreamsBuilder();
+    final Calls calls = new Calls();
     final Choices choices;
     final Functions functions;
+    final boolean isOnBroker;
     final boolean isOptimized;
     final boolean usesRocksDb;
+    final boolean hasCaches;
+    boolean hasVersions;
     final List<String> inputs = new ArrayList<>();
-    final Set<String> outputs = new TreeSet<>();
+
+    /** The inputs whose records are older than those of all other inputs. */
+    final Set<String> earlyInputs = new TreeSet<>();
+
+    final Set<String> inputsWithoutNulls = new TreeSet<>();
+
+    /** The topics that the topology both writes and reads. */
+    final List<String> throughTopics = new ArrayList<>();
+
+    final Map<String, Defined> outputs = new TreeMap<>();
 
     /** The stores whose contents are compared. */
     final List<String> stores = new ArrayList<>();
 
     private final boolean hasOwnSerdes;
-    private boolean hasVersions;
     private final List<KStream<String, String>> streams = new ArrayList<>();
     private final List<KTable<String, String>> tables = new ArrayList<>();
+    private final List<KStream<String, String>> recordedSources = new ArrayList<>();
+    private final List<KTable<String, String>> behindJoins = new ArrayList<>();
+    private final Map<Object, Defined> defined = new IdentityHashMap<>();
 
-    Parts(Choices choices) {
+    /** How much of the result of the current step is defined. */
+    private Defined ofStep = Defined.ORDER;
+
+    /** True if the table of the current step comes from a join of tables, whose old values may never have been forwarded. */
+    boolean isBehindJoin;
+
+    Parts(Choices choices, List<String> keys, boolean isOnBroker) {
         this.choices = choices;
-        this.hasOwnSerdes = choices.oneIn(3);
+        this.isOnBroker = isOnBroker;
+        this.hasOwnSerdes = choices.option(3, "own serdes");
         this.isOptimized = choices.option(4, "optimized");
-        // RocksDB makes the driver of Kafka Streams many times slower.
+        // RocksDB makes Kafka Streams many times slower.
         this.usesRocksDb = choices.option(25, "RocksDB");
-        this.functions = new Functions(choices);
+        this.hasCaches = !choices.option(isOnBroker ? 2 : 3, "no cache at all");
+        this.functions = new Functions(choices, calls, keys);
     }
 
-    /** Returns a stream that exists, or a new source. */
-    KStream<String, String> stream() {
-        if (streams.isEmpty() || choices.oneIn(6)) {
-            add(builder.stream(input(), Consumed.with(serde(), serde()).withName(choices.nameOrNull("source"))));
-            return streams.get(streams.size() - 1);
+    /** Returns the settings that belong to the topology. */
+    Properties settings() {
+        Properties settings = new Properties();
+        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION_ID);
+        settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
+        settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
+        if (!usesRocksDb) {
+            settings.put(
+                    StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
+                    BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
         }
-        KStream<String, String> chosen = choices.recent(streams);
-        choices.note("of stream " + streams.indexOf(chosen));
-        return chosen;
+        if (!hasCaches) {
+            settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
+        }
+        if (isOptimized) {
+            settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
+        }
+        return settings;
     }
 
-    /** Returns a table that exists, or a new source. */
+    /** Generates the topology. */
+    Topology topology() {
+        Map<String, Runnable> steps = new TreeMap<>(new StreamSteps(this, choices, functions).all());
+        steps.putAll(new TableSteps(this, choices, functions).all());
+        steps.putAll(new AggregationSteps(this, choices, functions).all());
+        for (int i = choices.below(MAX_STEPS); i >= 0 || inputs.isEmpty(); i--) {
+            String step = choices.of(List.copyOf(steps.keySet()));
+            choices.note("\n" + step + ":");
+            ofStep = Defined.ORDER;
+            isBehindJoin = false;
+            steps.get(step).run();
+        }
+        addSinks();
+        recordedSources.forEach(calls::end);
+        return builder.build(settings());
+    }
+
+    /** Returns true if the time of a commit determines which changes a table forwards. */
+    boolean dependsOnCommits() {
+        return isOnBroker && hasCaches;
+    }
+
+    /** Returns true if the order of the records of the current step is defined. */
+    boolean isOrdered() {
+        return ofStep == Defined.ORDER;
+    }
+
+    /** Declares that no more than this is defined of the result of the current step. */
+    void limit(Defined most) {
+        if (isOnBroker) {
+            ofStep = ofStep.atMost(most);
+        }
+    }
+
+    KStream<String, String> stream() {
+        return stream(Defined.RECORDS);
+    }
+
+    /** Returns a stream that exists, or a new source, as an input of the current step. */
+    KStream<String, String> stream(Defined least) {
+        KStream<String, String> stream = existing(streams, least, 6, "stream");
+        if (stream == null) {
+            stream = builder.stream(input(), Consumed.with(serde(), serde()).withName(choices.nameOrNull("source")));
+            KStream<String, String> source = stream;
+            recordCalls(() -> source);
+            add(streams, stream, "stream", Defined.ORDER);
+        }
+        limit(defined.get(stream));
+        return stream;
+    }
+
     KTable<String, String> table() {
-        if (tables.isEmpty() || choices.oneIn(4)) {
-            add(
+        return table(Defined.LAST_VALUES);
+    }
+
+    /** Returns a table that exists, or a new source, whose changes are an input of the current step. */
+    KTable<String, String> table(Defined least) {
+        KTable<String, String> table = tableForLookups(least);
+        isBehindJoin |= behindJoins.contains(table);
+        if (defined.get(table) != Defined.ORDER) {
+            limit(Defined.LAST_VALUES);
+        }
+        return table;
+    }
+
+    /** Returns a table that exists, or a new source, in which the current step only looks up values. */
+    KTable<String, String> tableForLookups(Defined least) {
+        KTable<String, String> table = existing(tables, least, 4, "table");
+        if (table == null) {
+            table = source(
                     choices.oneIn(2)
                             ? builder.table(input(), Consumed.with(serde(), serde()))
                             : builder.table(input(), keyValueStore()));
-            return tables.get(tables.size() - 1);
+            add(tables, table, "table", ofTable(Defined.ORDER));
         }
-        KTable<String, String> chosen = choices.recent(tables);
-        choices.note("of table " + tables.indexOf(chosen));
+        return table;
+    }
+
+    /**
+     * Returns an input of a join of tables. With caches, it has no deletions: a cache forwards nothing for a key that is
+     * added and deleted between two commits, although the other side may have been joined with it.
+     */
+    KTable<String, String> tableToJoin() {
+        if (!dependsOnCommits()) {
+            return table();
+        }
+        String topic = input();
+        inputsWithoutNulls.add(topic);
+        limit(Defined.LAST_VALUES);
+        return builder.table(topic, keyValueStore());
+    }
+
+    /** Returns a new table that is complete before the first record of any stream. */
+    KTable<String, String> earlyTable() {
+        String topic = input();
+        earlyInputs.add(topic);
+        choices.note("early");
+        return source(builder.table(topic, Consumed.with(serde(), serde())));
+    }
+
+    /** Declares that a table has just been read from an input. */
+    KTable<String, String> source(KTable<String, String> table) {
+        recordCalls(table::toStream);
+        return table;
+    }
+
+    private void recordCalls(Supplier<KStream<String, String>> source) {
+        if (isOnBroker && !hasCaches) {
+            KStream<String, String> records = source.get();
+            calls.begin(records);
+            recordedSources.add(records);
+        }
+    }
+
+    private <T> T existing(List<T> all, Defined least, int newOneIn, String kind) {
+        List<T> suitable =
+                all.stream().filter(each -> defined.get(each).isAtLeast(least)).toList();
+        if (suitable.isEmpty() || choices.oneIn(newOneIn)) {
+            return null;
+        }
+        T chosen = choices.recent(suitable);
+        choices.note("of " + kind + " " + all.indexOf(chosen));
         return chosen;
     }
 
@@ -77,28 +242,60 @@ final class Parts {
     }
 
     void add(KStream<String, String> stream) {
-        choices.note("-> stream " + streams.size());
-        streams.add(stream);
+        add(streams, stream, "stream", ofStep);
+    }
+
+    /** Adds a stream whose keys have changed, or which has been read from another topic. */
+    void addMoved(KStream<String, String> stream) {
+        limit(Defined.RECORDS);
+        add(stream);
     }
 
     void add(KTable<String, String> table) {
-        choices.note("-> table " + tables.size());
-        tables.add(table);
+        add(tables, table, "table", ofTable(ofStep));
+        if (isBehindJoin) {
+            behindJoins.add(table);
+        }
     }
 
-    /** Writes all streams and tables to topics. Some of them share a topic, which shows the order between them. */
-    void addSinks() {
+    private <T> void add(List<T> all, T part, String kind, Defined most) {
+        choices.note("-> " + kind + " " + all.size() + (isOnBroker ? " " + most : ""));
+        all.add(part);
+        defined.put(part, most);
+    }
+
+    private Defined ofTable(Defined input) {
+        if (input != Defined.ORDER) {
+            return Defined.LAST_VALUES;
+        }
+        return dependsOnCommits() ? Defined.LOOKUPS : Defined.ORDER;
+    }
+
+    /** Writes a table of the current step to a topic, without offering it to later steps. */
+    void addSink(KTable<Windowed<String>, String> windows) {
+        String topic = choices.name("windows");
+        windows.toStream((key, value) -> key.toString()).to(output(topic, ofTable(ofStep)));
+    }
+
+    /** Writes all streams and tables to topics. */
+    private void addSinks() {
         for (int i = 0; i < streams.size(); i++) {
-            streams.get(i).to(output("stream-" + i));
+            addSink(streams.get(i), "stream-" + i, defined.get(streams.get(i)));
         }
         for (int i = 0; i < tables.size(); i++) {
-            tables.get(i).toStream().to(output("table-" + i));
+            addSink(tables.get(i).toStream(), "table-" + i, defined.get(tables.get(i)));
         }
     }
 
-    private String output(String own) {
-        String topic = choices.option(6, own + " is shared") ? "shared" : own;
-        outputs.add(topic);
+    private void addSink(KStream<String, String> stream, String topic, Defined most) {
+        // Without a function, the engine may pass bytes that it never deserializes.
+        (choices.oneIn(2) ? stream : stream.peek(functions.action(topic))).to(output(topic, most));
+    }
+
+    /** In the driver, some outputs share a topic, which shows the order between them. */
+    private String output(String own, Defined most) {
+        String topic = !isOnBroker && choices.option(6, own + " is shared") ? "shared" : own;
+        outputs.put(topic, most);
         return topic;
     }
 
@@ -113,8 +310,8 @@ final class Parts {
 
     /** Converts counts to text. Some counts are also written as they are, which shows their serde. */
     <K> KTable<K, String> asText(KTable<K, Long> counts) {
-        if (hasOwnSerdes) {
-            counts.toStream((key, count) -> key.toString()).to(output("counts"));
+        if (hasOwnSerdes && !isOnBroker) {
+            counts.toStream((key, count) -> key.toString()).to(output("counts", Defined.ORDER));
         }
         return counts.mapValues(count -> "n" + count);
     }
@@ -126,7 +323,7 @@ final class Parts {
     /** Returns a key-value store, which may be versioned. */
     Materialized<String, String, KeyValueStore<Bytes, byte[]>> keyValueStore() {
         Materialized<String, String, KeyValueStore<Bytes, byte[]>> store =
-                choices.option(12, "versioned") ? versionedStore() : store();
+                allowsVersions() && choices.option(12, "versioned") ? versionedStore() : store("store");
         return store.withValueSerde(serde());
     }
 
@@ -138,18 +335,25 @@ final class Parts {
         if (!hasVersions) {
             return keyValueStore();
         }
-        return choices.option(4, "versioned") ? versionedStore() : Materialized.as(storeName());
+        return allowsVersions() && choices.option(4, "versioned")
+                ? versionedStore()
+                : Materialized.as(storeName("store"));
+    }
+
+    /** The latest version depends on the timestamps of all changes. */
+    private boolean allowsVersions() {
+        return isOrdered() && !dependsOnCommits();
     }
 
     Materialized<String, String, KeyValueStore<Bytes, byte[]>> versionedStore() {
         hasVersions = true;
         Duration history = choices.ms("history", 20, 1000);
-        return Materialized.as(Stores.persistentVersionedKeyValueStore(storeName(), history));
+        return Materialized.as(Stores.persistentVersionedKeyValueStore(storeName("versions"), history));
     }
 
-    <V, S extends StateStore> Materialized<String, V, S> store() {
+    <V, S extends StateStore> Materialized<String, V, S> store(String kind) {
         Materialized<String, V, S> store =
-                choices.oneIn(3) ? Materialized.with(null, null) : Materialized.as(storeName());
+                choices.oneIn(3) ? Materialized.with(null, null) : Materialized.as(storeName(kind));
         store.withKeySerde(serde());
         if (choices.option(4, "no cache")) {
             store.withCachingDisabled();
@@ -157,12 +361,9 @@ final class Parts {
         return choices.option(8, "no changelog") ? store.withLoggingDisabled() : store;
     }
 
-    String storeName() {
-        return storeName("store");
-    }
-
-    String storeName(String prefix) {
-        String name = choices.name(prefix);
+    /** Returns a name that begins with the kind of the store. */
+    String storeName(String kind) {
+        String name = choices.name(kind);
         stores.add(name);
         choices.note(name);
         return name;

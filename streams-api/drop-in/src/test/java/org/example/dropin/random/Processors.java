@@ -3,6 +3,7 @@ package org.example.dropin.random;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.ValueTransformerWithKey;
 import org.apache.kafka.streams.processor.PunctuationType;
@@ -18,20 +19,22 @@ import org.apache.kafka.streams.state.KeyValueStore;
 final class Processors {
     private Processors() {}
 
-    /** Forwards each value with the previous one of its key, and with stream time. */
+    /** Forwards each value with the previous one of its key. */
     static final class Previous extends ContextualFixedKeyProcessor<String, String, String> {
         private final String storeName;
+        private final Functions.Recorder recorder;
 
-        Previous(String storeName) {
+        Previous(String storeName, Functions.Recorder recorder) {
             this.storeName = storeName;
+            this.recorder = recorder;
         }
 
         @Override
         public void process(FixedKeyRecord<String, String> record) {
             KeyValueStore<String, String> store = context().getStateStore(storeName);
             String key = String.valueOf(record.key());
-            String value =
-                    store.get(key) + ">" + record.value() + "@" + context().currentStreamTimeMs();
+            recorder.add(key, record.value(), context().currentStreamTimeMs());
+            String value = store.get(key) + ">" + record.value();
             store.put(key, record.value());
             context().forward(record.withValue(Functions.text(value)));
         }
@@ -40,26 +43,30 @@ final class Processors {
     /** Forwards some records at once, and collects the others until the next punctuation. */
     static final class Collecting extends ContextualProcessor<String, String, String, String> {
         private final String storeName;
-        private final boolean isByWallClock;
+        private final PunctuationType punctuation;
+        private final Functions.Recorder recorder;
         private KeyValueStore<String, String> store;
 
-        Collecting(String storeName, boolean isByWallClock) {
+        /** @param punctuation null for none */
+        Collecting(String storeName, PunctuationType punctuation, Functions.Recorder recorder) {
             this.storeName = storeName;
-            this.isByWallClock = isByWallClock;
+            this.punctuation = punctuation;
+            this.recorder = recorder;
         }
 
         @Override
         public void init(ProcessorContext<String, String> context) {
             super.init(context);
             store = context.getStateStore(storeName);
-            context.schedule(
-                    Duration.ofMillis(isByWallClock ? 7 : 13),
-                    isByWallClock ? PunctuationType.WALL_CLOCK_TIME : PunctuationType.STREAM_TIME,
-                    this::release);
+            if (punctuation != null) {
+                int intervalMs = punctuation == PunctuationType.WALL_CLOCK_TIME ? 7 : 13;
+                context.schedule(Duration.ofMillis(intervalMs), punctuation, this::release);
+            }
         }
 
         @Override
         public void process(Record<String, String> record) {
+            recorder.add(record.key(), record.value());
             if (record.key() == null || Functions.hash(record.value(), 0, 2) == 0) {
                 context().forward(record.withTimestamp(record.timestamp() + 1));
             } else {
@@ -79,13 +86,22 @@ final class Processors {
         }
     }
 
+    /** Removes the headers of each record. */
+    static final class WithoutHeaders extends ContextualFixedKeyProcessor<String, String, String> {
+        @Override
+        public void process(FixedKeyRecord<String, String> record) {
+            context().forward(record.withHeaders(new RecordHeaders()));
+        }
+    }
+
     /** Appends the key to a value. */
-    static final class WithKey implements ValueTransformerWithKey<String, String, String> {
+    record WithKey(Functions.Recorder recorder) implements ValueTransformerWithKey<String, String, String> {
         @Override
         public void init(org.apache.kafka.streams.processor.ProcessorContext context) {}
 
         @Override
         public String transform(String key, String value) {
+            recorder.add(key, value);
             return value == null ? null : Functions.text(value + key);
         }
 

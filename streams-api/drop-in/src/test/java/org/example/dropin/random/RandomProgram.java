@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.StreamsConfig;
@@ -21,12 +19,7 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.processor.StateStore;
-import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
-import org.apache.kafka.streams.state.KeyValueIterator;
-import org.apache.kafka.streams.state.KeyValueStore;
-import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
-import org.apache.kafka.streams.state.WindowStore;
 import org.apache.kafka.streams.test.TestRecord;
 
 /** Generates a topology and its input from a seed, runs them in the test driver, and writes a transcript. */
@@ -37,33 +30,20 @@ public final class RandomProgram {
      */
     public static final String OPTIMIZER_FAILED = "the optimizer has failed";
 
-    private static final int MAX_STEPS = 7;
     private static final int RECORDS = 40;
     private static final List<String> KEYS = List.of("k0", "k1", "k2");
 
     private final Choices choices;
     private final Parts parts;
-    private final Properties settings = new Properties();
+    private final Properties settings;
     private final List<String> transcript = new ArrayList<>();
 
     private RandomProgram(long seed, String stateDirectory) {
         choices = new Choices(seed);
-        parts = new Parts(choices);
-        settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "app");
+        parts = new Parts(choices, KEYS, false);
+        parts.calls.recordIn(transcript);
+        settings = parts.settings();
         settings.put(StreamsConfig.STATE_DIR_CONFIG, stateDirectory);
-        settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
-        settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
-        if (!parts.usesRocksDb) {
-            settings.put(
-                    StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG,
-                    BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
-        }
-        if (choices.option(3, "no cache at all")) {
-            settings.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
-        }
-        if (parts.isOptimized) {
-            settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, StreamsConfig.OPTIMIZE);
-        }
     }
 
     /** Returns the transcript of a seed. Its first entry lists the steps, and the second one describes the topology. */
@@ -95,17 +75,8 @@ public final class RandomProgram {
     }
 
     private Topology topology() {
-        Map<String, Runnable> steps = new TreeMap<>(new StreamSteps(parts, choices, parts.functions).all());
-        steps.putAll(new TableSteps(parts, choices, parts.functions).all());
-        steps.putAll(new AggregationSteps(parts, choices, parts.functions).all());
         try {
-            for (int i = choices.below(MAX_STEPS); i >= 0; i--) {
-                String step = choices.of(List.copyOf(steps.keySet()));
-                choices.note("\n" + step + ":");
-                steps.get(step).run();
-            }
-            parts.addSinks();
-            Topology topology = parts.builder.build(settings);
+            Topology topology = parts.topology();
             transcript.add(topology.describe().toString());
             return topology;
         } finally {
@@ -168,7 +139,7 @@ public final class RandomProgram {
     }
 
     private void readOutputs(TopologyTestDriver driver) {
-        for (String topic : parts.outputs) {
+        for (String topic : parts.outputs.keySet()) {
             driver.createOutputTopic(topic, new StringDeserializer(), new StringDeserializer())
                     .readRecordsToList()
                     .forEach(record -> transcript.add("    " + topic + " -> " + describe(record)));
@@ -189,16 +160,6 @@ public final class RandomProgram {
                     .map(key -> String.valueOf(((VersionedKeyValueStore<String, ?>) versions).get(key)))
                     .toList();
         }
-        List<String> contents = new ArrayList<>();
-        try (KeyValueIterator<?, ?> entries = store instanceof KeyValueStore<?, ?> values
-                ? values.all()
-                : store instanceof WindowStore<?, ?> windows
-                        ? windows.all()
-                        : ((SessionStore<String, ?>) store).fetch("k0", "k9")) {
-            entries.forEachRemaining(entry -> contents.add(entry.key + "=" + entry.value));
-        }
-        // The order of windows with different keys is not specified.
-        contents.sort(null);
-        return contents;
+        return Contents.of(store);
     }
 }

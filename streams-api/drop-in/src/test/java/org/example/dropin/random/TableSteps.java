@@ -19,18 +19,20 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
     Map<String, Runnable> all() {
         Map<String, Runnable> steps = new TreeMap<>();
         steps.put("toTable", this::toTable);
-        steps.put("toStream", () -> parts.add(parts.table().toStream()));
         steps.put("table filter", this::filter);
         steps.put("table mapValues", this::mapValues);
         steps.put("table groupBy", this::groupBy);
-        steps.put("suppress", this::suppress);
         steps.put("table-table join", this::join);
         steps.put("foreign-key join", this::joinByForeignKey);
+        if (!parts.dependsOnCommits()) {
+            steps.put("toStream", () -> parts.add(parts.table(Defined.ORDER).toStream()));
+            steps.put("suppress", this::suppress);
+        }
         return steps;
     }
 
     private void toTable() {
-        KStream<String, String> stream = parts.stream();
+        KStream<String, String> stream = parts.stream(Defined.ORDER);
         parts.add(choices.oneIn(2) ? stream.toTable() : stream.toTable(parts.named(), parts.keyValueStore()));
     }
 
@@ -46,10 +48,11 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         KTable<String, String> table = parts.table();
         KeyValueMapper<String, String, String> value = functions.value();
         if (choices.option(3, "transformValues")) {
+            Functions.Recorder recorder = functions.recorder("transformer");
             parts.add(
                     choices.oneIn(2)
-                            ? table.transformValues(Processors.WithKey::new)
-                            : table.transformValues(Processors.WithKey::new, parts.derivedStore()));
+                            ? table.transformValues(() -> new Processors.WithKey(recorder))
+                            : table.transformValues(() -> new Processors.WithKey(recorder), parts.derivedStore()));
         } else {
             parts.add(
                     choices.oneIn(2)
@@ -60,22 +63,32 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
 
     private void groupBy() {
         KeyValueMapper<String, String, String> key = functions.key();
-        KGroupedTable<String, String> grouped = parts.table()
-                .groupBy(
-                        (k, v) -> KeyValue.pair(key.apply(k, v), v),
-                        Grouped.with(choices.nameOrNull("group"), parts.serde(), parts.serde()));
+        KTable<String, String> table = parts.table();
+        if (parts.isOnBroker && parts.isBehindJoin) {
+            // The order would determine the result of subtracting a value that was never added.
+            return;
+        }
+        KGroupedTable<String, String> grouped = table.groupBy(
+                (k, v) -> KeyValue.pair(key.apply(k, v), v),
+                Grouped.with(choices.nameOrNull("group"), parts.serde(), parts.serde()));
+        // A count is 0, not absent, if a cache has forwarded a value before it was replaced.
+        boolean hasAllChanges = parts.isOrdered();
+        parts.limit(Defined.LAST_VALUES);
         do {
             Aggregator<String, String, String> adder = functions.aggregator("+", true);
             Aggregator<String, String, String> subtractor = functions.aggregator("-", true);
-            if (choices.option(3, "count")) {
-                parts.add(parts.asText(grouped.count(parts.forCounts(parts.store()))));
+            if (hasAllChanges && choices.option(3, "count")) {
+                parts.add(parts.asText(grouped.count(parts.forCounts(parts.store("store")))));
+            } else if (!parts.isOrdered()) {
+                parts.add(grouped.aggregate(() -> "0", Functions.sum(1), Functions.sum(-1), parts.keyValueStore()));
             } else if (choices.option(2, "reduce")) {
                 parts.add(grouped.reduce(
                         (all, value) -> adder.apply("", value, all),
                         (all, value) -> subtractor.apply("", value, all),
                         parts.keyValueStore()));
             } else {
-                parts.add(grouped.aggregate(() -> "0", adder, subtractor, parts.named(), parts.keyValueStore()));
+                parts.add(grouped.aggregate(
+                        functions.initializer(), adder, subtractor, parts.named(), parts.keyValueStore()));
             }
         } while (choices.option(4, "again"));
     }
@@ -85,15 +98,21 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
                 ? Suppressed.BufferConfig.maxRecords(2)
                 : Suppressed.BufferConfig.unbounded();
         Suppressed<String> how = Suppressed.untilTimeLimit(choices.ms("limit", 0, 5, 20), buffer);
-        parts.add(parts.table().suppress(how.withName(choices.nameOrNull("suppress"))));
+        KTable<String, String> table = parts.table(Defined.ORDER);
+        // A versioned table cannot be suppressed. The driver compares the exceptions.
+        if (!parts.isOnBroker || !parts.hasVersions) {
+            parts.add(table.suppress(how.withName(choices.nameOrNull("suppress"))));
+        }
     }
 
     private void join() {
-        KTable<String, String> left = parts.table();
-        KTable<String, String> right = parts.table();
+        KTable<String, String> left = parts.tableToJoin();
+        KTable<String, String> right = parts.tableToJoin();
         ValueJoiner<String, String, String> joiner = functions.joiner();
         boolean isStored = choices.oneIn(2);
-        if (choices.option(3, "inner")) {
+        parts.isBehindJoin = true;
+        // An inner join keeps its result if it sees the deletions on both sides only after both have happened.
+        if (parts.isOrdered() && choices.option(3, "inner")) {
             parts.add(isStored ? left.join(right, joiner, parts.keyValueStore()) : left.join(right, joiner));
         } else if (choices.option(2, "left")) {
             parts.add(
@@ -106,13 +125,16 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
     }
 
     private void joinByForeignKey() {
-        KTable<String, String> left = parts.table();
-        KTable<String, String> right = parts.table();
+        KTable<String, String> left = parts.tableToJoin();
+        KTable<String, String> right = parts.tableToJoin();
+        parts.isBehindJoin = true;
+        parts.limit(Defined.LAST_VALUES);
         KeyValueMapper<String, String, String> key = functions.key();
         Function<String, String> foreignKey = value -> key.apply(null, value);
         TableJoined<String, String> how = TableJoined.as(choices.nameOrNull("join"));
+        // An inner join keeps its result if the response to a deletion comes after the next value without a match.
         parts.add(
-                choices.option(2, "left")
+                !parts.isOrdered() || choices.option(2, "left")
                         ? left.leftJoin(right, foreignKey, functions.joiner(), how, parts.keyValueStore())
                         : left.join(right, foreignKey, functions.joiner(), how, parts.keyValueStore()));
     }

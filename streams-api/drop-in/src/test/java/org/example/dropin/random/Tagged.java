@@ -23,15 +23,18 @@ final class Tagged {
                 return bytes != null && Functions.hash(text, 2, 5) == 0 ? null : text;
             });
 
-    private static final String TAG = "~";
+    static final String TAG = "~";
 
     private Tagged() {}
+
+    static String withoutTag(String text) {
+        return text != null && text.startsWith(TAG) ? text.substring(TAG.length()) : text;
+    }
 
     private static <T> Serde<T> serde(Function<String, T> parse) {
         return Serdes.serdeFrom(
                 (topic, value) -> value == null ? null : (TAG + value).getBytes(StandardCharsets.UTF_8),
-                (topic, bytes) -> bytes == null
-                        ? null
-                        : parse.apply(new String(bytes, StandardCharsets.UTF_8).replaceFirst("^" + TAG, "")));
+                (topic, bytes) ->
+                        bytes == null ? null : parse.apply(withoutTag(new String(bytes, StandardCharsets.UTF_8))));
     }
 }

@@ -1,0 +1,91 @@
+package org.example.dropin.random;
+
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsApp;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StoreQueryParameters;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.apache.kafka.streams.state.QueryableStoreType;
+import org.apache.kafka.streams.state.QueryableStoreTypes;
+
+/**
+ * Runs the topology of a {@link Backlog} until its input has been consumed, and returns its stores and calls. The class
+ * loader determines the library, so the signatures have only types that all loaders share.
+ */
+public final class BacklogRuns {
+    private BacklogRuns() {}
+
+    /** Runs a {@code KafkaStreams}. */
+    public static Map<String, List<String>> overTcp(
+            long seed, Map<String, String> settings, BooleanSupplier isConsumed) {
+        Backlog backlog = new Backlog(seed);
+        Map<String, List<String>> results;
+        try (KafkaStreams streams = new KafkaStreams(backlog.topology, backlog.settings(settings))) {
+            CompletableFuture<Void> failure = new CompletableFuture<>();
+            streams.setUncaughtExceptionHandler(exception -> {
+                failure.completeExceptionally(exception);
+                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+            });
+            streams.start();
+            awaitEnd(() -> streams.state() == KafkaStreams.State.RUNNING && isConsumed.getAsBoolean(), failure);
+            results = backlog.stores(name -> streams.store(StoreQueryParameters.fromNameAndType(name, typeOf(name))));
+        }
+        results.putAll(backlog.calls());
+        return results;
+    }
+
+    private static QueryableStoreType<?> typeOf(String store) {
+        if (store.startsWith("windows")) {
+            return QueryableStoreTypes.windowStore();
+        }
+        return store.startsWith("sessions") ? QueryableStoreTypes.sessionStore() : QueryableStoreTypes.keyValueStore();
+    }
+
+    private static void awaitEnd(BooleanSupplier isConsumed, CompletableFuture<Void> failure) {
+        await("the input is consumed")
+                .atMost(Duration.ofMinutes(2))
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> failure.isDone() || isConsumed.getAsBoolean());
+        failure.getNow(null);
+    }
+
+    /** Requires a class loader that renames the packages of Kafka Streams to those of Splashdam. */
+    public static final class InProcess {
+        private InProcess() {}
+
+        /** Runs a {@code StreamsApp} on an embedded broker. */
+        public static Map<String, List<String>> embedded(
+                long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker) {
+            Backlog backlog = new Backlog(seed);
+            var topology = (io.splashdam.streams.Topology) (Object) backlog.topology;
+            Map<String, List<String>> results;
+            try (var app = new StreamsApp(topology, AppConfig.parse(backlog.settings(settings)), Embedded.on(broker))) {
+                CompletableFuture<Void> failure = new CompletableFuture<>();
+                app.setFailureHandler(failure::completeExceptionally);
+                app.start();
+                awaitEnd(() -> app.state() == io.splashdam.streams.State.RUNNING && isConsumed.getAsBoolean(), failure);
+                results = backlog.stores(name -> view(app, name));
+            }
+            results.putAll(backlog.calls());
+            return results;
+        }
+
+        private static Object view(StreamsApp app, String store) {
+            if (store.startsWith("windows")) {
+                return app.windowStore(store);
+            }
+            return store.startsWith("sessions") ? app.sessionStore(store) : app.store(store);
+        }
+    }
+}
