@@ -111,6 +111,22 @@ public final class KeyValueStore {
     }
 
     /**
+     * Makes a window or session store return its expired entries and accept changes of them, until it has grown by the
+     * size of its cache or is opened again. Must be called before the first access. An external store ignores this,
+     * because it deletes its entries itself.
+     */
+    public void keepExpired() {
+        if (external == null) {
+            storeSegments.keepExpired();
+        }
+    }
+
+    /** Returns true if a window or session store has deleted the entries of this time, and no longer accepts any. */
+    public boolean hasDeleted(long timeMs) {
+        return storeSegments.isDeleted(timeMs);
+    }
+
+    /**
      * Returns the pending changelog records of an external store or of a versioned store with a changelog, or null for
      * other stores. The changelog records of those are their changed slots.
      */
@@ -446,6 +462,7 @@ public final class KeyValueStore {
      */
     public int reserve(int slot, int length) {
         writeCount++;
+        storeSegments.onWrite(slot, cache.valueLength(slot), length);
         return cache.reserve(slot, length);
     }
 
@@ -471,6 +488,7 @@ public final class KeyValueStore {
     /** Deletes the value of a slot. */
     public void delete(int slot) {
         writeCount++;
+        storeSegments.onWrite(slot, cache.valueLength(slot), StoreCache.ABSENT);
         cache.delete(slot);
         if (nextDeletionHeaders != null) {
             deletionHeaders.put(slot, nextDeletionHeaders);

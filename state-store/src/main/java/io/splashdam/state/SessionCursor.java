@@ -13,6 +13,7 @@ public final class SessionCursor implements AutoCloseable {
     private static final int SUFFIX_BYTES = 2 * Long.BYTES;
 
     private final KeyValueStore store;
+    private final StoreSegments storeSegments;
     private final byte @Nullable [] fromKey;
     private final byte @Nullable [] toKey;
     private final long earliestEndMs;
@@ -32,6 +33,7 @@ public final class SessionCursor implements AutoCloseable {
             long earliestEndMs,
             long latestStartMs) {
         this.store = store;
+        this.storeSegments = storeSegments;
         this.fromKey = fromKey;
         this.toKey = toKey;
         this.earliestEndMs = Math.max(0L, earliestEndMs);
@@ -45,10 +47,11 @@ public final class SessionCursor implements AutoCloseable {
         while (true) {
             StateCursor cursor = inSegment;
             if (cursor == null) {
-                if (segment >= lastSegment) {
+                long next = storeSegments.after(segment);
+                if (next > lastSegment) {
                     return false;
                 }
-                segment++;
+                segment = next;
                 cursor = open();
                 inSegment = cursor;
             }

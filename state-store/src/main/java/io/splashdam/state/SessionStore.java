@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * values by key and session.
  *
  * <p>Owned by the task's thread. The end of a session determines its age. Sessions that ended before the retention time
- * are not returned, and cannot be put.
+ * are not returned, and cannot be put. {@link KeyValueStore#keepExpired} postpones both.
  */
 public final class SessionStore {
     private final KeyValueStore store;

@@ -20,11 +20,14 @@ final class StoreSegments {
     private boolean usesWatermarks;
     private long last = -1;
     private long streamTimeMs = UNKNOWN_MS;
-    private long firstUnexpired;
+    private long firstKept;
     private int sequence = -1;
     private long indexedSpanMs = -1;
     private long maxIndexBytes;
     private @Nullable KeyTimeIndex index;
+
+    /** Null if expired entries are neither returned nor kept. */
+    private @Nullable ExpiredSegments expired;
 
     StoreSegments(KeyValueStore store) {
         this.store = store;
@@ -49,6 +52,35 @@ final class StoreSegments {
         usesWatermarks = true;
     }
 
+    /** Implements {@link KeyValueStore#keepExpired}. */
+    void keepExpired() {
+        reset();
+        expired = new ExpiredSegments(store.maxCacheBytes());
+    }
+
+    /** Called before the value of a slot changes. The length of a missing value is negative. */
+    void onWrite(int slot, int oldLength, int newLength) {
+        // The times that are stored beside the entries have a negative segment. They are written with commits.
+        if (expired != null && store.arena()[store.keyAt(slot)] >= 0) {
+            expired.onWrite(store.keyLength(slot), oldLength, newLength);
+        }
+    }
+
+    /** Returns the next segment that may contain entries. It can be after the {@linkplain #last last} one. */
+    long after(long segment) {
+        return expired == null ? segment + 1 : expired.after(segment);
+    }
+
+    private long before(long segment) {
+        return expired == null ? segment - 1 : expired.before(segment);
+    }
+
+    /** Returns true if the segment of a timestamp has been deleted. */
+    boolean isDeleted(long timeMs) {
+        restore();
+        return timeMs / shape.segmentMs() < firstKept;
+    }
+
     /** Stores the stream time in the store. Returns true if it has changed since the last call. */
     boolean storeStreamTime() {
         restore();
@@ -71,7 +103,7 @@ final class StoreSegments {
     }
 
     /**
-     * Returns the segment of a timestamp, or -1 if the segment has expired. Advances stream time, unless watermarks
+     * Returns the segment of a timestamp, or -1 if the segment has been deleted. Advances stream time, unless watermarks
      * determine it.
      */
     long segmentToPut(long timeMs) {
@@ -81,26 +113,37 @@ final class StoreSegments {
             advance(timeMs);
         }
         long segment = timeMs / shape.segmentMs();
-        if (segment < firstUnexpired) {
+        if (segment < firstKept) {
             return -1;
         }
-        last = Math.max(last, segment);
+        onUsed(segment);
         return segment;
+    }
+
+    private void onUsed(long segment) {
+        last = Math.max(last, segment);
+        if (expired != null) {
+            expired.onUsed(segment);
+        }
     }
 
     void advance(long timeMs) {
         restore();
         if (timeMs > streamTimeMs) {
             streamTimeMs = timeMs;
-            expire();
+            deleteBefore(expired == null ? firstLive() : expired.firstToKeep(firstLive()));
         }
     }
 
-    private void expire() {
-        long minLive = Math.max(0L, streamTimeMs - shape.retentionMs()) / shape.segmentMs();
-        if (minLive > firstUnexpired) {
-            firstUnexpired = minLive;
-            store.deleteBelow(ByteBuffer.allocate(Long.BYTES).putLong(minLive).array());
+    /** Returns the first segment that has not expired. */
+    private long firstLive() {
+        return Math.max(0L, streamTimeMs - shape.retentionMs()) / shape.segmentMs();
+    }
+
+    private void deleteBefore(long segment) {
+        if (segment > firstKept) {
+            firstKept = segment;
+            store.deleteBelow(prefix(segment));
         }
     }
 
@@ -121,9 +164,10 @@ final class StoreSegments {
         isRestored = false;
         last = -1;
         streamTimeMs = UNKNOWN_MS;
-        firstUnexpired = 0;
+        firstKept = 0;
         sequence = -1;
         index = null;
+        expired = expired == null ? null : new ExpiredSegments(store.maxCacheBytes());
     }
 
     /** Keeps an index of the times of each key on the heap from now on; see {@link KeyTimeIndex}. */
@@ -157,7 +201,7 @@ final class StoreSegments {
     /** Fills the index with the entries of the store, beginning with the latest segment, until it is full. */
     private void fill(KeyTimeIndex filled) {
         restore();
-        for (long segment = last; segment >= Math.max(0, firstUnexpired); segment--) {
+        for (long segment = last; segment >= Math.max(0, firstKept); segment = before(segment)) {
             try (StateCursor cursor = store.range(prefix(segment), prefix(segment + 1))) {
                 while (cursor.next() && !filled.isOverflowing()) {
                     byte[] key = cursor.key();
@@ -191,6 +235,9 @@ final class StoreSegments {
     /** Returns the earliest time that is retained. */
     long minRetainedMs() {
         restore();
+        if (expired != null) {
+            return firstKept * shape.segmentMs();
+        }
         long minMs = streamTimeMs - shape.retentionMs();
         // A record with the timestamp of the watermark may still need the entry at this limit.
         return usesWatermarks ? minMs : minMs + 1;
@@ -266,13 +313,12 @@ final class StoreSegments {
                     // There are no more entries, or only the stored times, which come last.
                     break;
                 }
-                last = found;
+                onUsed(found);
             }
             segment = last + 1;
         }
         if (usesWatermarks) {
             streamTimeMs = time(WATERMARK);
-            expire();
         } else {
             long lastMs = last < 0 ? UNKNOWN_MS : last * shape.segmentMs();
             // The watermark is present if an earlier run closed the last windows at the end of its input.
@@ -283,7 +329,7 @@ final class StoreSegments {
             streamTimeMs = Math.max(streamTimeMs, storedTimeMs());
         }
         if (streamTimeMs >= 0) {
-            expire();
+            deleteBefore(firstLive());
         }
     }
 }

@@ -13,6 +13,7 @@ public final class WindowCursor implements AutoCloseable {
     private static final int SUFFIX_BYTES = Long.BYTES + Integer.BYTES;
 
     private final KeyValueStore store;
+    private final StoreSegments storeSegments;
     private final byte @Nullable [] fromKey;
     private final byte @Nullable [] toKey;
     private final boolean isOneKey;
@@ -32,6 +33,7 @@ public final class WindowCursor implements AutoCloseable {
             long fromMs,
             long toMs) {
         this.store = store;
+        this.storeSegments = storeSegments;
         this.fromKey = fromKey;
         this.toKey = toKey;
         this.isOneKey = fromKey != null && fromKey == toKey;
@@ -47,10 +49,11 @@ public final class WindowCursor implements AutoCloseable {
         while (true) {
             StateCursor cursor = inSegment;
             if (cursor == null) {
-                if (segment >= lastSegment) {
+                long next = storeSegments.after(segment);
+                if (next > lastSegment) {
                     return false;
                 }
-                segment++;
+                segment = next;
                 cursor = open();
                 inSegment = cursor;
             }

@@ -193,7 +193,7 @@ public class Materialized<K, V, S extends StateStore> {
 
     /**
      * Sets how long windows or sessions are kept, in stream time. It must be at least their size plus the grace
-     * period.
+     * period. A store with a cache keeps them longer, until it has grown by the size of its cache.
      *
      * @throws IllegalArgumentException if the retention is negative
      */

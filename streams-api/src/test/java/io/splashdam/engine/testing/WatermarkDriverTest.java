@@ -22,11 +22,16 @@ import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.api.Processor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WatermarkDriverTest {
     private static final Serde<String> STRING = Serdes.String();
@@ -70,13 +75,14 @@ class WatermarkDriverTest {
     }
 
     /** Answers what the streams {@code a} and {@code b} have been folded into together. */
-    private TopologyTestDriver folded(Consumed<String, String> consumed) {
+    private TopologyTestDriver folded(Consumed<String, String> consumed, boolean isCached) {
+        Materialized<String, String, WindowStore<Bytes, byte[]>> store = Materialized.with(STRING, STRING);
         KGroupedStream<String, String> one = builder.stream("a", consumed).groupByKey();
         KGroupedStream<String, String> other = builder.stream("b", consumed).groupByKey();
         one.<String>cogroup((key, value, all) -> all + value)
                 .cogroup(other, (key, value, all) -> all + value)
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
-                .aggregate(() -> "", Materialized.with(STRING, STRING))
+                .aggregate(() -> "", isCached ? store : store.withCachingDisabled())
                 .toStream((windowed, all) -> windowed.key())
                 .to("out", Produced.with(STRING, STRING));
         return new TopologyTestDriver(builder.build(), STRING, STRING, 0);
@@ -84,7 +90,7 @@ class WatermarkDriverTest {
 
     @Test
     void streamsThatAreFoldedTogetherAllGoByTheWatermark() {
-        try (TopologyTestDriver driver = folded(CONSUMED)) {
+        try (TopologyTestDriver driver = folded(CONSUMED, true)) {
             TestInputTopic<String, String> a = driver.createInputTopic("a", STRING, STRING);
             TestInputTopic<String, String> b = driver.createInputTopic("b", STRING, STRING);
             for (long timeMs : new long[] {0, 1_000, 100_000_000}) {
@@ -101,15 +107,16 @@ class WatermarkDriverTest {
     }
 
     /** Each stream has its own time then, and both one store. */
-    @Test
-    void aStreamFarBehindTheOneThatItIsFoldedWithIsLate() {
-        try (TopologyTestDriver driver = folded(Consumed.with(STRING, STRING))) {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStreamFarBehindTheOneThatItIsFoldedWithIsLateOnlyWithoutACache(boolean isCached) {
+        try (TopologyTestDriver driver = folded(Consumed.with(STRING, STRING), isCached)) {
             driver.createInputTopic("a", STRING, STRING)
                     .pipeInput("k", "1", Duration.ofDays(10).toMillis());
             driver.createInputTopic("b", STRING, STRING).pipeInput("k", "2", 3);
             assertThat(driver.createOutputTopic("out", STRING, STRING).readValuesToList())
-                    .containsExactly("1");
-            assertThat(driver.droppedRecords()).isEqualTo(1);
+                    .isEqualTo(isCached ? List.of("1", "2") : List.of("1"));
+            assertThat(driver.droppedRecords()).isEqualTo(isCached ? 0 : 1);
         }
     }
 

@@ -19,12 +19,16 @@ import io.splashdam.streams.kstream.internals.TimeWindow;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
+import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables of windows and sessions answer from outside. */
 class WindowedStoresTest {
@@ -79,8 +83,46 @@ class WindowedStoresTest {
             assertThat(all(counts.all()))
                     .contains(KeyValue.pair(new Windowed<>("b", new TimeWindow(100, 200)), 1L))
                     .hasSize(3);
-            in.pipeInput("a", "5", 1000);
-            assertThat(all(counts.all())).hasSize(1); // what is older than the retention is not found
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAStoreWithACacheReturnsExpiredWindows(boolean isCached) {
+        Materialized<String, Long, WindowStore<Bytes, byte[]>> store = Materialized.as("counts");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(500)))
+                .count(isCached ? store : store.withCachingDisabled());
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            in.pipeInput("k", "", 10);
+            in.pipeInput("k", "", 1200);
+
+            assertThat(all(driver.getWindowStore("counts").all())).hasSize(isCached ? 2 : 1);
+        }
+    }
+
+    @Test
+    void aSessionAtTheEdgeOfTheRetentionIsMergedAndItsDeletionIsForwarded() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofMillis(5)))
+                .count()
+                .toStream((session, count) -> session + "=" + count)
+                .to("out", Produced.with(Serdes.String(), Serdes.Long()));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            in.pipeInput("k", "", 10);
+            in.pipeInput("other", "", 15);
+            in.pipeInput("k", "", 15);
+
+            assertThat(driver.createOutputTopic("out", Serdes.String(), Serdes.Long())
+                            .readKeyValuesToList())
+                    .extracting(record -> record.key)
+                    .containsExactly("[k@10/10]=1", "[other@15/15]=1", "[k@10/10]=null", "[k@10/15]=2");
         }
     }
 

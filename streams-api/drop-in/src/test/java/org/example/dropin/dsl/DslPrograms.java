@@ -20,6 +20,7 @@ public final class DslPrograms {
         GlobalHandlerPrograms.observe(programs);
         DefaultSerdePrograms.observe(programs);
         LibraryPrograms.observe(programs);
+        RetentionPrograms.observe(programs);
         Map<String, List<String>> seen = new LinkedHashMap<>();
         programs.forEach((name, program) -> {
             try {

@@ -25,6 +25,7 @@ final class ClosedWindowEmitter {
     ClosedWindowEmitter(WindowStore store, WindowedTable table, TimeWindows windows) {
         this.store = store;
         this.table = table;
+        table.keepExpired();
         this.emitted = table.emittedTime(store::storedTimeMs, store::storedTimeMs);
         this.windows = windows;
     }

@@ -120,7 +120,7 @@ public final class SessionAggregate implements Operator {
             startMs = Math.min(startMs, session.startMs());
             endMs = Math.max(endMs, session.endMs());
         }
-        if (endMs < closedBeforeMs || table.isExpired(endMs, store.streamTimeMs())) {
+        if (endMs < closedBeforeMs || table.store().hasDeleted(endMs)) {
             late.addMissedWindow(startMs, endMs);
             late.finishRecord(in, false, closedBeforeMs);
             return;

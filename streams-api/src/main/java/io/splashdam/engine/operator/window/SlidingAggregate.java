@@ -109,7 +109,7 @@ public final class SlidingAggregate implements Operator {
             closed.emit(closedBeforeMs, in);
         }
         if (timestampMs + 1 + differenceMs <= closedBeforeMs
-                || table.isExpired(Math.max(0, timestampMs - differenceMs), store.streamTimeMs())) {
+                || table.store().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
             late.addMissedWindow(timestampMs - differenceMs, timestampMs);
             late.finishRecord(in, false, closedBeforeMs);
             return;

@@ -44,6 +44,7 @@ final class WindowedTable {
     private final TaskProgress progress;
     private final boolean isCaching;
     private final boolean isOnClose;
+    private final boolean mayKeepExpired;
     private final boolean isOldValueSent;
     private final int keyFrontBytes;
     private final int keyBackBytes;
@@ -80,10 +81,22 @@ final class WindowedTable {
         if (isCaching && isOldValueSent && !isOnClose) {
             store.keepCommittedValues();
         }
+        // With watermarks, closed sessions must stay closed.
+        this.mayKeepExpired = context.isCaching() && spec.isCached() && !progress.usesWatermarks();
+        if (!isOnClose) {
+            keepExpired();
+        }
         StoreShape shape = store.spec().shape();
         this.keyFrontBytes = shape.prefixBytes();
         this.keyBackBytes = shape.kind() == StoreShape.Kind.WINDOW ? Integer.BYTES : 0;
         this.valueFrontBytes = store.spec().layout().prefixBytes();
+    }
+
+    /** Keeps expired windows if the store has a cache (ADR 66). Of the final results, only time windows have one. */
+    void keepExpired() {
+        if (mayKeepExpired) {
+            store.keepExpired();
+        }
     }
 
     KeyValueStore store() {
@@ -121,17 +134,6 @@ final class WindowedTable {
         }
         SerdeMismatch.write(valueSerde, next, value);
         store.put(slot, value.array(), 0, value.size());
-    }
-
-    /**
-     * Returns true if the store has already deleted the segment of {@code timeMs}. The store's time may be ahead of the
-     * operator's stream time, because it was advanced before a restart or by another stream.
-     *
-     * @param storeTimeMs the current time of the store
-     */
-    boolean isExpired(long timeMs, long storeTimeMs) {
-        StoreShape shape = store.spec().shape();
-        return timeMs / shape.segmentMs() < Math.max(0, storeTimeMs - shape.retentionMs()) / shape.segmentMs();
     }
 
     /**
