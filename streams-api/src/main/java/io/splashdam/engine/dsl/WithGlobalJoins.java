@@ -57,8 +57,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Named named) {
         Objects.requireNonNull(joiner, "joiner cannot be null");
-        return joined(
-                table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), given(named), false, false);
+        return joined(table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), given(named), false);
     }
 
     @Override
@@ -66,7 +65,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner) {
-        return joined(table, keys, joiner, null, false, true);
+        return joined(table, keys, joiner, null, false);
     }
 
     @Override
@@ -75,7 +74,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
             Named named) {
-        return joined(table, keys, joiner, given(named), false, true);
+        return joined(table, keys, joiner, given(named), false);
     }
 
     @Override
@@ -110,8 +109,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Named named) {
         Objects.requireNonNull(joiner, "joiner cannot be null");
-        return joined(
-                table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), given(named), true, false);
+        return joined(table, keys, (key, mapped, left, right) -> joiner.apply(key, left, right), given(named), true);
     }
 
     @Override
@@ -119,7 +117,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner) {
-        return joined(table, keys, joiner, null, true, true);
+        return joined(table, keys, joiner, null, true);
     }
 
     @Override
@@ -128,7 +126,7 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
             Named named) {
-        return joined(table, keys, joiner, given(named), true, true);
+        return joined(table, keys, joiner, given(named), true);
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the user's functions take null where their operator may have none
@@ -137,24 +135,19 @@ abstract class WithGlobalJoins<K, V> extends WithTableJoins<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
             @Nullable Named named,
-            boolean isLeft,
-            boolean needsMappedKey) {
+            boolean isLeft) {
         Objects.requireNonNull(table, "globalTable cannot be null");
         Objects.requireNonNull(keys, "keySelector cannot be null");
         Objects.requireNonNull(joiner, "joiner cannot be null");
         var join = (ValueJoinerWithStreamAndMappedKey<Object, Object, Object, Object, Object>)
                 (ValueJoinerWithStreamAndMappedKey<?, ?, ?, ?, ?>) joiner;
-        var key = (KeyValueMapper<@Nullable Object, Object, @Nullable Object>) (KeyValueMapper<?, ?, ?>) keys;
+        var key = (KeyValueMapper<@Nullable Object, @Nullable Object, @Nullable Object>) (KeyValueMapper<?, ?, ?>) keys;
         String name = graph.name(named, "KSTREAM-LEFTJOIN-"); // of inner joins, too: Kafka Streams names them so
         graph.add(new ProcessorNode(
                 name,
                 List.of(node),
                 StreamTableJoin.ofMappedKeys(
-                        TableView.ofShared(((DslGlobalTable<L, O>) table).store()),
-                        key::apply,
-                        isLeft,
-                        (streamKey, left, right) ->
-                                join.apply(streamKey, needsMappedKey ? key.apply(streamKey, left) : null, left, right)),
+                        TableView.ofShared(((DslGlobalTable<L, O>) table).store()), key::apply, isLeft, join::apply),
                 List.of()));
         if (isLeft) {
             graph.keepNullKeysBefore(name);

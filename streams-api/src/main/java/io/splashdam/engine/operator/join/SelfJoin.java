@@ -63,13 +63,15 @@ public final class SelfJoin implements Operator {
         long timestampMs = in.timestampMs();
         Object value = in.value().get();
         streamTimeMs = Math.max(streamTimeMs, timestampMs);
+        // As in Kafka Streams, the joiner is called for the record itself first.
+        Row withItself = joined(in, value, value, timestampMs);
         key.clear();
         in.key().serialize(keySerde, key);
         find(timestampMs - windows.beforeMs(), timestampMs + windows.afterMs());
         for (int i = 0; i < found.count(); i++) {
             Object other = value(i);
             if (other != null) {
-                emit(in, value, other, found.timeMs(i));
+                output.forward(joined(in, value, other, found.timeMs(i)));
             }
         }
         // A record that is too late for the store does not match itself.
@@ -82,12 +84,12 @@ public final class SelfJoin implements Operator {
             }
             if (isSelfPending && found.timeMs(i) > timestampMs) {
                 isSelfPending = false;
-                emit(in, value, value, timestampMs);
+                output.forward(withItself);
             }
-            emit(in, other, value, found.timeMs(i));
+            output.forward(joined(in, other, value, found.timeMs(i)));
         }
         if (isSelfPending) {
-            emit(in, value, value, timestampMs);
+            output.forward(withItself);
         }
     }
 
@@ -105,9 +107,9 @@ public final class SelfJoin implements Operator {
                 : null;
     }
 
-    private void emit(Row in, @Nullable Object left, @Nullable Object right, long otherMs) {
+    private Row joined(Row in, @Nullable Object left, @Nullable Object right, long otherMs) {
         Field joined = Field.of(joiner.apply(in.key().get(), left, right));
-        output.forward(new Row(in.key(), joined, Math.max(in.timestampMs(), otherMs), in.headers(), in.origin()));
+        return new Row(in.key(), joined, Math.max(in.timestampMs(), otherMs), in.headers(), in.origin());
     }
 
     @Override

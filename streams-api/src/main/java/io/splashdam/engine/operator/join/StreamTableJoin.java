@@ -9,7 +9,6 @@ import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableView;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,16 +22,23 @@ public final class StreamTableJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final TableView.Lookup table;
-    private final @Nullable BiFunction<@Nullable Object, Object, @Nullable Object> keyOf;
+    private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
     private final boolean isLeft;
-    private final StreamStreamJoin.Joiner joiner;
+    private final Joiner joiner;
+
+    /** Joins a record with the value that the table has for {@code tableKey}. */
+    @FunctionalInterface
+    public interface Joiner {
+        @Nullable
+        Object apply(@Nullable Object key, @Nullable Object tableKey, @Nullable Object value, @Nullable Object other);
+    }
 
     private StreamTableJoin(
             OperatorContext context,
             TableView table,
-            @Nullable BiFunction<@Nullable Object, Object, @Nullable Object> keyOf,
+            @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf,
             boolean isLeft,
-            StreamStreamJoin.Joiner joiner) {
+            Joiner joiner) {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.table = table.open(context);
@@ -43,44 +49,45 @@ public final class StreamTableJoin implements Operator {
 
     /** Returns a factory for a join by the keys of the records. */
     public static OperatorFactory of(TableView table, boolean isLeft, StreamStreamJoin.Joiner joiner) {
-        return context -> new StreamTableJoin(context, table, null, isLeft, joiner);
+        return context -> new StreamTableJoin(
+                context, table, null, isLeft, (key, sameKey, value, other) -> joiner.apply(key, value, other));
     }
 
     /**
-     * Returns a factory for a join by the keys that {@code keyOf} returns for the records. {@code keyOf} is not called
-     * for records without a value.
+     * Returns a factory for a join by the keys that {@code keyOf} returns for the records. As in Kafka
+     * Streams, it is called once to check each record, even one without a value, and again for the lookup.
      */
     public static OperatorFactory ofMappedKeys(
             TableView table,
-            BiFunction<@Nullable Object, Object, @Nullable Object> keyOf,
+            BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf,
             boolean isLeft,
-            StreamStreamJoin.Joiner joiner) {
+            Joiner joiner) {
         return context -> new StreamTableJoin(context, table, keyOf, isLeft, joiner);
     }
 
     @Override
     public void process(Row in) {
         table.advance(in.timestampMs());
-        Field key = in.value().isNull() ? Field.NULL : lookupKey(in);
-        if (in.value().isNull() || (key.isNull() && !isLeft)) {
+        if ((lookupKey(in).isNull() && !isLeft) || in.value().isNull()) {
             taskProgress.recordDropped();
             return;
         }
+        Field key = lookupKey(in);
         Object other = key.isNull()
                 ? null
                 : table.find(key, TableView.Version.AS_OF, in.timestampMs())
                         .value()
                         .get();
         if (other != null || isLeft) {
-            output.forward(in.withValue(joiner.apply(in.key().get(), in.value().get(), other)));
+            output.forward(in.withValue(
+                    joiner.apply(in.key().get(), key.get(), in.value().get(), other)));
         }
     }
 
     private Field lookupKey(Row in) {
         return keyOf == null
                 ? in.key()
-                : Field.of(keyOf.apply(
-                        in.key().get(), Objects.requireNonNull(in.value().get())));
+                : Field.of(keyOf.apply(in.key().get(), in.value().get()));
     }
 
     @Override
