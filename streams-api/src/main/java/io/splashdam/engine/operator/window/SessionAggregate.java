@@ -56,7 +56,7 @@ public final class SessionAggregate implements Operator {
         Object apply(Object key, @Nullable Object one, Object other);
     }
 
-    private record ExistingSession(int slot, long startMs, long endMs, Object value) {}
+    private record ExistingSession(int slot, long startMs, long endMs, Field value) {}
 
     private SessionAggregate(
             OperatorContext context,
@@ -103,12 +103,17 @@ public final class SessionAggregate implements Operator {
             return;
         }
         restoreTime();
-        long timestampMs = in.timestampMs();
-        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
         long closedBeforeMs = streamTimeMs - graceMs - gapMs;
-        if (closed != null) {
-            closed.emit(closedBeforeMs, in);
+        if (closed == null) {
+            aggregate(in, closedBeforeMs);
+        } else {
+            closed.emitAfter(() -> aggregate(in, closedBeforeMs), closedBeforeMs, in);
         }
+    }
+
+    private void aggregate(Row in, long closedBeforeMs) {
+        long timestampMs = in.timestampMs();
         byte[] keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
         find(keyBytes, timestampMs);
         Object key = Objects.requireNonNull(in.key().get());
@@ -116,7 +121,11 @@ public final class SessionAggregate implements Operator {
         long endMs = timestampMs;
         Object aggregate = folds.initial().get();
         for (ExistingSession session : found) {
-            aggregate = folds.merge().apply(key, aggregate, session.value());
+            aggregate = folds.merge()
+                    .apply(
+                            key,
+                            aggregate,
+                            Objects.requireNonNull(session.value().get()));
             startMs = Math.min(startMs, session.startMs());
             endMs = Math.max(endMs, session.endMs());
         }
@@ -125,12 +134,19 @@ public final class SessionAggregate implements Operator {
             late.finishRecord(in, false, closedBeforeMs);
             return;
         }
-        // The user's function may throw an exception, so it is called before anything is changed.
-        Object added = folds.add().apply(key, in.value().get(), aggregate);
-        if (startMs != timestampMs || endMs != timestampMs) {
-            for (ExistingSession session : found) {
-                remove(keyBytes, session, in);
+        List<ExistingSession> merged = startMs != timestampMs || endMs != timestampMs ? found : List.of();
+        for (ExistingSession session : merged) {
+            remove(keyBytes, session, in);
+        }
+        Object added;
+        try {
+            added = folds.add().apply(key, in.value().get(), aggregate);
+        } catch (RuntimeException e) {
+            // A handler may skip the record. Kafka Streams then loses the merged sessions.
+            for (ExistingSession session : merged) {
+                put(keyBytes, session.startMs(), session.endMs(), table.valueAsStored(session.value()), in);
             }
+            throw e;
         }
         put(keyBytes, startMs, endMs, added, in);
     }
@@ -142,8 +158,8 @@ public final class SessionAggregate implements Operator {
         table.store().load();
         for (int i = 0; i < slots.count(); i++) {
             int slot = slots.slot(i);
-            Object value = table.value(slot);
-            if (value != null) {
+            Field value = table.copyOfValue(slot);
+            if (value.get() != null) {
                 found.add(new ExistingSession(slot, slots.discriminator(i), slots.timeMs(i), value));
             }
         }

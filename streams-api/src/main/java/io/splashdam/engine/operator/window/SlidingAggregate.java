@@ -105,9 +105,14 @@ public final class SlidingAggregate implements Operator {
         timestampMs = in.timestampMs();
         streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
         closedBeforeMs = streamTimeMs - graceMs;
-        if (closed != null) {
-            closed.emit(closedBeforeMs, in);
+        if (closed == null) {
+            aggregate(in);
+        } else {
+            closed.emitAfter(() -> aggregate(in), closedBeforeMs, in);
         }
+    }
+
+    private void aggregate(Row in) {
         if (timestampMs + 1 + differenceMs <= closedBeforeMs
                 || table.store().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
             late.addMissedWindow(timestampMs - differenceMs, timestampMs);

@@ -106,9 +106,14 @@ public final class WindowAggregate implements Operator {
             return;
         }
         slots.advance(in);
-        if (closed != null) {
-            closed.emit(slots.closedUpToMs(), in);
+        if (closed == null) {
+            aggregate(in);
+        } else {
+            closed.emitAfter(() -> aggregate(in), slots.closedUpToMs(), in);
         }
+    }
+
+    private void aggregate(Row in) {
         int count = slots.find(in);
         for (int i = 0; i < count; i++) {
             update(in, slots.slot(i), slots.ownWindow(i));

@@ -226,7 +226,14 @@ final class WindowedTable {
         return Field.copyOf(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
     }
 
-    private Field copyOfValue(int slot) {
+    /** Reads a {@linkplain #copyOfValue copy} again, because a function may have changed its object. */
+    @Nullable
+    Object valueAsStored(Field copy) {
+        return Field.of(copy.copyOfBytes(), valueSerde).get();
+    }
+
+    /** Returns a copy of the value of a loaded slot. */
+    Field copyOfValue(int slot) {
         int length = store.valueLength(slot) - valueFrontBytes;
         return Field.copyOf(store.arena(), store.valueAt(slot) + valueFrontBytes, length, valueSerde);
     }
