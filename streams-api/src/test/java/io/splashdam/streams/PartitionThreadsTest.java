@@ -8,6 +8,7 @@ import io.splashdam.embedded.Embedded;
 import io.splashdam.record.BatchBuilder;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.ByteBuffer;
@@ -58,6 +59,30 @@ class PartitionThreadsTest {
             entries.forEachRemaining(entry -> all.put(entry.key, entry.value));
         }
         return all;
+    }
+
+    @Test
+    void aSubTopologyThatRepartitionsToItselfInMemoryStaysOnOneThread() throws InterruptedException {
+        StreamsBuilder builder = new StreamsBuilder();
+        KTable<String, String> table = builder.table("keyed");
+        Set<String> joined = ConcurrentHashMap.newKeySet();
+        table.leftJoin(table, (String value) -> value, (left, right) -> left)
+                .toStream()
+                .foreach((key, value) -> joined.add(key));
+        AppConfig config = AppConfig.of("itself")
+                .withStateDir(temp)
+                .withDefaultSerdes(Serdes.String(), Serdes.String())
+                .withThreads(PARTITIONS);
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("keyed", PARTITIONS, Map.of());
+            write(splashdam);
+            try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam))) {
+                app.start();
+
+                assertThat(app.awaitCaughtUp(Duration.ofSeconds(20))).isTrue();
+                assertThat(joined).containsExactlyInAnyOrder("k0", "k1", "k2");
+            }
+        }
     }
 
     @Test

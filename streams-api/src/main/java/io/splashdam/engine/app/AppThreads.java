@@ -158,7 +158,9 @@ public final class AppThreads {
             return;
         }
         election = logClient.election(config.applicationId());
-        shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
+        boolean hasLocalExchange =
+                exchange() == Exchange.LOCAL && !topology.repartitions().isEmpty();
+        shares.addAll(ThreadShare.distribute(ready, config.threads(), !hasLocalExchange && !logClient.hasGroups()));
         for (ThreadShare share : shares) {
             threads.add(thread(threads.size() + 1, watch, share, openStores));
         }

@@ -30,12 +30,12 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
     /**
      * Distributes the tasks over at most {@code threads} threads.
      *
-     * @param isSplittable false if all partitions of a group must stay on one thread, because the log identifies
-     *     commits by the name of the group
+     * @param isSplittable false if all partitions of a group must stay on one thread, because its tasks exchange
+     *     records in memory, or because the log identifies commits by the name of the group
      */
     static List<ThreadShare> distribute(TaskPlan taskPlan, int threads, boolean isSplittable) {
         List<List<SubTopology>> groups = taskPlan.groups();
-        if (isSplittable && threads > groups.size() && groups.stream().allMatch(group -> group.size() == 1)) {
+        if (isSplittable && threads > groups.size()) {
             List<SubTopology> all = groups.stream().flatMap(List::stream).toList();
             int partitions = all.stream()
                     .mapToInt(part -> taskPlan.partitions().getOrDefault(part.id(), 0))
