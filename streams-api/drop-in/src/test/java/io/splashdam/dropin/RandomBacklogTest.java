@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Drandom.first=N} sets the first seed and {@code -Drandom.seeds=N} their number.
  */
-class BacklogTest {
+class RandomBacklogTest {
     /** A run mostly waits for rebalances, fetches and commits. */
     private static final int SEEDS_IN_FLIGHT = 3 * Runtime.getRuntime().availableProcessors();
 
@@ -67,7 +67,7 @@ class BacklogTest {
         EMBEDDED_WITH_LOCAL_EXCHANGE
     }
 
-    BacklogTest() throws Exception {
+    RandomBacklogTest() throws Exception {
         relocated = Library.SPLASHDAM.loader();
     }
 
@@ -151,7 +151,7 @@ class BacklogTest {
     }
 
     private static String command(Object seed) {
-        return "mvn -Dfast -pl streams-api/drop-in -am verify -Dtest=BacklogTest"
+        return "mvn -Dfast -pl streams-api/drop-in -am verify -Dtest=RandomBacklogTest"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Drandom.seeds=1 -Drandom.first=" + seed;
     }
 
