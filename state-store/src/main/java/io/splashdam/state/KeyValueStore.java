@@ -139,6 +139,22 @@ public final class KeyValueStore {
     }
 
     /**
+     * Makes a window or session store return its expired entries and accept changes of them, until it has grown by the
+     * size of its cache or is opened again. Must be called before the first access. An external store ignores this,
+     * because it deletes its entries itself.
+     */
+    public void keepExpired() {
+        if (external == null) {
+            storeSegments.keepExpired();
+        }
+    }
+
+    /** Returns true if a window or session store has deleted the entries of this time, and no longer accepts any. */
+    public boolean hasDeleted(long timeMs) {
+        return storeSegments.isDeleted(timeMs);
+    }
+
+    /**
      * Returns the pending changelog records of an external store or of a versioned store with a changelog, or null for
      * other stores. The changelog records of those are their changed slots.
      */
@@ -483,6 +499,7 @@ public final class KeyValueStore {
      * @return the position in {@link #arena} at which the value must be written
      */
     int reserve(int slot, int length) {
+        writeCount++;
         return cache.reserve(slot, length);
     }
 
@@ -492,12 +509,14 @@ public final class KeyValueStore {
             expiry.onUpdate(slot, ByteBuffer.wrap(bytes).getLong(at));
         }
         writeCount++;
+        storeSegments.onWrite(slot, cache.valueLength(slot), length);
         cache.put(slot, bytes, at, length);
     }
 
     /** Deletes the value of a slot. */
     public void delete(int slot) {
         writeCount++;
+        storeSegments.onWrite(slot, cache.valueLength(slot), StoreCache.ABSENT);
         cache.delete(slot);
         if (nextDeletionHeaders != null) {
             deletionHeaders.put(slot, nextDeletionHeaders);

@@ -162,7 +162,9 @@ public final class AppThreads {
         layout = new GroupLayout(
                 topology, ready, config.applicationId(), topic -> partitionCounts.getOrDefault(topic, 0));
         election = logClient.election(config.applicationId());
-        shares.addAll(ThreadShare.distribute(ready, config.threads(), !logClient.hasGroups()));
+        boolean hasLocalExchange =
+                exchange() == Exchange.LOCAL && !topology.repartitions().isEmpty();
+        shares.addAll(ThreadShare.distribute(ready, config.threads(), !hasLocalExchange && !logClient.hasGroups()));
         for (ThreadShare share : shares) {
             threads.add(thread(threads.size() + 1, watch, share, openStores));
         }
