@@ -57,7 +57,7 @@ class ProcessorDifferentialTest {
             Long count = counts.get(record.key());
             long next = count == null ? 1 : count + 1;
             counts.put(record.key(), next % 7 == 0 ? null : next);
-            var metadata = context().recordMetadata().filter(known -> known.topic() != null);
+            var metadata = context().recordMetadata();
             context()
                     .forward(record.withValue(next + "@" + context().currentStreamTimeMs()
                             + metadata.map(at -> at.topic() + ":" + at.offset()).orElse("nowhere")));
@@ -104,7 +104,7 @@ class ProcessorDifferentialTest {
             Long count = counts.get(record.key());
             long next = count == null ? 1 : count + 1;
             counts.put(record.key(), next % 7 == 0 ? null : next);
-            var metadata = context().recordMetadata().filter(known -> known.topic() != null);
+            var metadata = context().recordMetadata();
             context()
                     .forward(record.withValue(next + "@" + context().currentStreamTimeMs()
                             + metadata.map(at -> at.topic() + ":" + at.offset()).orElse("nowhere")));

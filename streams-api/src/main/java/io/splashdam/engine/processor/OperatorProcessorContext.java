@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
@@ -48,6 +49,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     private final List<DirectStore> direct = new ArrayList<>();
     private long timestampMs;
     private boolean isInRecord;
+    private boolean isInPunctuation;
     private @Nullable Headers headers;
     private @Nullable Origin origin;
 
@@ -174,10 +176,26 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         return TaskId.parse(context.taskId());
     }
 
+    // As in Kafka Streams, the metadata of a punctuation has no topic.
+    @SuppressWarnings("NullAway")
     @Override
     public Optional<RecordMetadata> recordMetadata() {
-        return Optional.ofNullable(origin)
-                .map(at -> new SourcePosition(at.topic(), at.partition().partition(), at.offset()));
+        if (origin != null) {
+            return Optional.of(
+                    new SourcePosition(origin.topic(), origin.partition().partition(), origin.offset()));
+        }
+        return isInRecord || isInPunctuation ? Optional.of(new SourcePosition(null, -1, -1)) : Optional.empty();
+    }
+
+    private LongConsumer punctuation(Punctuator callback) {
+        return nowMs -> {
+            isInPunctuation = true;
+            try {
+                callback.punctuate(nowMs);
+            } finally {
+                isInPunctuation = false;
+            }
+        };
     }
 
     @Override
@@ -211,9 +229,9 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     public Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback) {
         Punctuations punctuations = context.punctuations();
         Punctuations.Scheduled scheduled = type == PunctuationType.STREAM_TIME
-                ? punctuations.byStreamTime(context.name(), interval.toMillis(), callback::punctuate)
+                ? punctuations.byStreamTime(context.name(), interval.toMillis(), punctuation(callback))
                 : punctuations.byWallClock(
-                        context.name(), taskProgress.wallClockMs(), interval.toMillis(), callback::punctuate);
+                        context.name(), taskProgress.wallClockMs(), interval.toMillis(), punctuation(callback));
         return scheduled::cancel;
     }
 
@@ -222,8 +240,8 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         Punctuations punctuations = context.punctuations();
         long firstMs = startTime.toEpochMilli();
         Punctuations.Scheduled scheduled = type == PunctuationType.STREAM_TIME
-                ? punctuations.byStreamTimeFrom(context.name(), firstMs, interval.toMillis(), callback::punctuate)
-                : punctuations.byWallClockFrom(context.name(), firstMs, interval.toMillis(), callback::punctuate);
+                ? punctuations.byStreamTimeFrom(context.name(), firstMs, interval.toMillis(), punctuation(callback))
+                : punctuations.byWallClockFrom(context.name(), firstMs, interval.toMillis(), punctuation(callback));
         return scheduled::cancel;
     }
 

@@ -32,7 +32,7 @@ class ProcessorPlaceTest {
         }
 
         private void note() {
-            hasPlace.add(context().recordMetadata().isPresent());
+            hasPlace.add(context().recordMetadata().orElseThrow().topic() != null);
         }
 
         @Override

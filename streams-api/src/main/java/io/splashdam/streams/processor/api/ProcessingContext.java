@@ -68,8 +68,8 @@ public interface ProcessingContext {
     long currentStreamTimeMs();
 
     /**
-     * Returns the source of the current record. It is empty in a punctuation, and for records from a punctuation or a
-     * cache.
+     * Returns the source of the current record. In a punctuation and for its records, the topic is null, and partition and offset
+     * are -1. The offset is also -1 after a repartitioning in memory. Empty in {@code init} and {@code close}.
      */
     Optional<RecordMetadata> recordMetadata();
 }
