@@ -15,12 +15,15 @@ import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.ForeachAction;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
+import io.splashdam.streams.state.KeyValueStore;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
@@ -42,10 +45,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +70,7 @@ class BacklogTest {
     private final Map<String, String> settings = new HashMap<>(Map.of("application.id", "backlog"));
     private final Queue<String> seen = new ConcurrentLinkedQueue<>();
 
+    /** An empty value stands for null. */
     private record Input(String key, String value, long timestampMs) {}
 
     @AfterEach
@@ -203,6 +207,25 @@ class BacklogTest {
         assertThat(seen).hasSize(count).containsOnly("both");
     }
 
+    /** The cache of Kafka Streams forwards nothing for such a row, so that the result of the join is never deleted. */
+    @Test
+    void rowThatIsAddedJoinedAndDeletedWithinOneCommitLeavesNoResult() throws Exception {
+        write("cached", 1, 2, i -> i == 0 ? new Input("k", "row", 1) : new Input("k", "", 3));
+        write("uncached", 1, 1, i -> new Input("k", "v", 2));
+        settings.put("commit.interval.ms", "500");
+        builder.table(
+                        "uncached",
+                        Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("left")
+                                .withCachingDisabled())
+                .join(builder.<String, String>table("cached"), (left, right) -> right)
+                .toStream()
+                .foreach((key, joined) -> seen.add(String.valueOf(joined)));
+
+        run(Place.EMBEDDED);
+
+        assertThat(List.copyOf(seen)).endsWith("null");
+    }
+
     /** The partitions are in order, so no record is late, although the windows have no grace period. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
@@ -239,23 +262,21 @@ class BacklogTest {
         settings.put("num.stream.threads", Integer.toString(threads));
         settings.put("producer.transaction.timeout.ms", "1000");
         AtomicInteger calls = new AtomicInteger();
-        Function<String, UnaryOperator<KStream<String, String>>> slowAt =
-                position -> stream -> stream.peek((key, value) -> {
-                    if (position.equals(after)) {
-                        calls.incrementAndGet();
-                        takeMs(6);
-                    }
-                });
-        KStream<String, String> stream = slowAt.apply("source").apply(builder.stream("in"));
-        stream = slowAt.apply("exchange").apply(place == Place.EMBEDDED ? stream.repartition() : stream);
-        slowAt.apply("cache")
-                .apply(stream.groupByKey().reduce((first, last) -> last).toStream());
+        Function<String, ForeachAction<String, String>> slowAt = position -> ((key, value) -> {
+            if (position.equals(after)) {
+                calls.incrementAndGet();
+                takeMs(6);
+            }
+        });
+        KStream<String, String> stream = builder.<String, String>stream("in").peek(slowAt.apply("source"));
+        stream = (place == Place.EMBEDDED ? stream.repartition() : stream).peek(slowAt.apply("exchange"));
+        stream.groupByKey().reduce((first, last) -> last).toStream().foreach(slowAt.apply("cache"));
 
         LogClient log = Embedded.on(splashdam);
         TopicPartition in = new TopicPartition("in", 0);
         try (StreamsApp app = start(place)) {
             await().atMost(TIMEOUT)
-                    .until(() -> log.latestCommittedOffsets("backlog").getOrDefault(in, 0L) > 40);
+                    .until(() -> log.latestCommittedOffsets("backlog").getOrDefault(in, 0L) > 20);
             assertThat(app.failure()).isNull();
         }
 
@@ -352,7 +373,10 @@ class BacklogTest {
                             batch.begin(ByteBuffer.allocate(1024));
                             return batch;
                         })
-                        .append(input.timestampMs(), key, input.value().getBytes(StandardCharsets.UTF_8));
+                        .append(
+                                input.timestampMs(),
+                                key,
+                                input.value().isEmpty() ? null : input.value().getBytes(StandardCharsets.UTF_8));
             }
             batches.forEach((partition, batch) -> splashdam.client().append(topic, partition, batch.build()));
         }

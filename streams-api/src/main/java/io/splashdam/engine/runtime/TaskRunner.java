@@ -13,6 +13,7 @@ import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -218,22 +219,28 @@ final class TaskRunner {
         upstreamFirst = ordered;
         watermarks = new WatermarkFlow(topology, ordered, localPartitions::drain, this::isAtEnd);
         deferred.tasks(ordered);
-        Map<Object, Map<Task, SubTopology>> connected = new LinkedHashMap<>();
-        for (Task task : ordered) {
-            for (List<SubTopology> group : taskPlan.groups()) {
-                for (SubTopology part : group) {
-                    if (part.id() == task.id().subtopology()) {
-                        boolean isExchanging = group.size() > 1
-                                || part.sinks().stream().anyMatch(sink -> localPartitions.of(sink.topic()) != null);
-                        connected
-                                .computeIfAbsent(
-                                        isExchanging ? group.get(0).id() : task.id(), any -> new LinkedHashMap<>())
-                                .put(task, part);
-                    }
-                }
+        flow.arrange(connected(ordered), () -> watermarks.advance(nowMs));
+    }
+
+    /** Groups the tasks that exchange records in memory. Each other task is a group of its own. */
+    private List<Map<Task, SubTopology>> connected(List<Task> ordered) {
+        List<Map<Task, SubTopology>> all = new ArrayList<>();
+        for (List<SubTopology> group : taskPlan.groups()) {
+            Map<Task, SubTopology> ofGroup = new LinkedHashMap<>();
+            for (SubTopology part : group) {
+                ordered.stream()
+                        .filter(task -> task.id().subtopology() == part.id())
+                        .forEach(task -> ofGroup.put(task, part));
+            }
+            if (group.stream()
+                    .flatMap(part -> part.sinks().stream())
+                    .anyMatch(sink -> localPartitions.of(sink.topic()) != null)) {
+                all.add(ofGroup);
+            } else {
+                ofGroup.forEach((task, part) -> all.add(Map.of(task, part)));
             }
         }
-        flow.arrange(connected.values(), () -> watermarks.advance(nowMs));
+        return all;
     }
 
     /** See {@link Engine#startWorkers}. */

@@ -3,9 +3,9 @@
  * the interfaces {@link LogClient}, {@link RecordSource} and {@link OutputTransaction}.
  *
  * <pre>
- *   StreamThread ─ poll ─► RecordSource
- *        │ process ─► Engine ─► tasks ─► in-memory partitions ─► tasks
- *        │ commit  ─► CommitCycle ─► OutputTransaction ─► stores
+ *   StreamThread ─► WorkCycle ─ poll    ─► RecordSource ─► a queue for each partition
+ *                             ─ process ─► RecordFlow ─► tasks ─► in-memory partitions ─► tasks
+ *                             ─ commit  ─► CommitSchedule decides ─► CommitCycle ─► OutputTransaction ─► stores
  *   GlobalStreamThread ─ poll ─► RecordSource ─► GlobalStores ◄─ read by every thread
  * </pre>
  *

@@ -3,9 +3,9 @@
  * topics and to other tasks.
  *
  * <pre>
- *   source topic ────────► Output ─► Operator ─► … ─► TopicSink ─► Outputs
- *   in-memory partition ─►              │ stores  └─► LocalExchange ─► in-memory partition of another task
- *                                       └─► changelogs, at commit ─► Outputs
+ *   source topic ────────► TaskInput ─► Operator ─► … ─► TopicSink ─┬─► Outputs
+ *   in-memory partition ─►                 │ stores                 └─► LocalExchange ─► partition of another task
+ *                                          └─► changelogs, at commit ─► Outputs
  * </pre>
  *
  * <p>Everything in a task is owned by the thread that runs it. {@link Outputs} is the interface through which it writes

@@ -31,6 +31,7 @@ public final class CachedChanges {
     private final Map<Integer, List<Header>> headers = new HashMap<>();
     private final Map<Integer, Long> deletedAtMs = new HashMap<>();
     private final BitSet written = new BitSet();
+    private final BitSet joined = new BitSet();
     private final Origin flushed = Origin.unknown();
 
     // A log of the writes since the last commit, which is compacted when it is full.
@@ -122,6 +123,16 @@ public final class CachedChanges {
         deletedAtMs.remove(slot);
     }
 
+    /** Notes that another table has been joined with the value of a slot. */
+    void onJoined(int slot) {
+        joined.set(slot);
+    }
+
+    /** Returns true if downstream tables may contain a value that the slot has had since the last commit. */
+    boolean wasJoined(int slot) {
+        return joined.get(slot);
+    }
+
     /** Returns the timestamp of the record that has deleted a slot, or {@code otherwiseMs} if no record has. */
     public long deletedAtMs(int slot, long otherwiseMs) {
         return deletedAtMs.getOrDefault(slot, otherwiseMs);
@@ -146,6 +157,7 @@ public final class CachedChanges {
         }
         headers.clear();
         deletedAtMs.clear();
+        joined.clear();
         count = 0;
         reportedCount = 0;
     }

@@ -252,8 +252,9 @@ public final class TableState {
 
     private void forwardCached(int slot, @Nullable Origin origin, List<Header> headers) {
         boolean isPresent = store.isPresent(slot);
-        if (!isPresent && !store.wasPresent(slot)) {
-            // The value was added and deleted since the last commit.
+        if (!isPresent && !cached.wasJoined(slot) && !store.wasPresent(slot)) {
+            // The value was added and deleted since the last commit, and no result depends on it.
+
             return;
         }
 

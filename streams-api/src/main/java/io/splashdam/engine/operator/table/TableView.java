@@ -97,7 +97,7 @@ public interface TableView {
                 Codec<?> valueSerde = context.valueCodec(store.name(), store.valueSerde());
                 return opened.spec().shape().kind() == StoreShape.Kind.VERSIONED
                         ? new VersionedLookup(opened, keySerde, valueSerde)
-                        : new StoreLookup(opened, keySerde, valueSerde);
+                        : new StoreLookup(opened, keySerde, valueSerde, CachedChanges.of(context, opened));
             }
         };
     }
@@ -168,10 +168,12 @@ public interface TableView {
         private final KeyValueStore store;
         private final Codec<?> keySerde;
         private final Codec<?> valueSerde;
+        private final CachedChanges cached;
         private final ByteSink buffer = new ByteSink(64);
 
-        StoreLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde) {
+        StoreLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, CachedChanges cached) {
             this.store = store;
+            this.cached = cached;
             this.keySerde = keySerde;
             this.valueSerde = valueSerde;
         }
@@ -181,6 +183,9 @@ public interface TableView {
             Field bytes = key.serialized(keySerde, buffer);
             int slot = store.slot(bytes.bytes(), bytes.at(), bytes.length());
             store.load();
+            if (version == Version.LATEST && store.isPresent(slot)) {
+                cached.onJoined(slot);
+            }
             return version == Version.LATEST || store.isUnexpired(slot)
                     ? Found.in(store, slot, valueSerde)
                     : Found.NOTHING;
