@@ -16,16 +16,12 @@ public final class Column {
     private static final int NULL = -1;
 
     private final ByteSink own = new ByteSink(0);
-    private int[] at;
-    private int[] length;
+    private int[] at = {};
+    private int[] length = {};
     private int count;
     private byte @Nullable [] borrowed;
 
-    /** Creates an empty column with capacity for the given number of rows. */
-    Column(int rows) {
-        at = new int[rows];
-        length = new int[rows];
-    }
+    Column() {}
 
     void clear() {
         count = 0;
@@ -66,20 +62,27 @@ public final class Column {
         addBytes(serialized.bytes(), serialized.at(), serialized.length());
     }
 
-    /** Fills this empty column with the rows of another one. Their bytes are copied in one piece. */
+    /** Replaces the rows by those of another column. Their bytes are copied in one piece. */
     void copyFrom(Column from) {
+        clear();
+        count = from.count;
+        if (at.length < count) {
+            at = new int[count];
+            length = new int[count];
+        }
+        System.arraycopy(from.length, 0, length, 0, count);
         int first = Integer.MAX_VALUE;
         int end = 0;
-        for (int row = 0; row < from.count; row++) {
-            if (from.length[row] > 0) {
+        for (int row = 0; row < count; row++) {
+            if (length[row] > 0) {
                 first = Math.min(first, from.at[row]);
-                end = Math.max(end, from.at[row] + from.length[row]);
+                end = Math.max(end, from.at[row] + length[row]);
             }
         }
         first = Math.min(first, end);
-        borrow(Arrays.copyOfRange(from.bytes(), first, end));
-        for (int row = 0; row < from.count; row++) {
-            addSlice(from.length[row] > 0 ? from.at[row] - first : 0, from.length[row]);
+        own.write(from.bytes(), first, end - first);
+        for (int row = 0; row < count; row++) {
+            at[row] = length[row] > 0 ? from.at[row] - first : 0;
         }
     }
 

@@ -103,7 +103,11 @@ public final class Output {
      * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
      */
     public void forward(Row row) {
-        forward(row, ALL_CHILDREN);
+        if (children.length == 1 && excludedChild < 0 && interceptor == null) {
+            deliver(row, children[0]);
+        } else {
+            forward(row, ALL_CHILDREN);
+        }
     }
 
     /** Forwards a record to the child that was excluded with {@link #excludeChild}, and to no other. */

@@ -15,42 +15,31 @@ public final class RecordBatch {
     /** Sources return batches of about this size. */
     private static final int FULL_RECORDS = 2048;
 
-    private static final int FIRST_RECORDS = 16;
-
     /** The size of a row without its key, value and headers. */
     private static final int ROW_BYTES = 32;
 
-    private final Column keys;
-    private final Column values;
+    private final Column keys = new Column();
+    private final Column values = new Column();
     private final List<List<Header>> headers = new ArrayList<>(0);
-    private long[] timestampsMs;
-    private int[] origins;
+    private long[] timestampsMs = {};
+    private int[] origins = {};
     private long headerBytes;
     private int count;
 
-    /** Creates an empty batch. */
-    public RecordBatch() {
-        this(FIRST_RECORDS);
-    }
-
-    private RecordBatch(int rows) {
-        keys = new Column(rows);
-        values = new Column(rows);
-        timestampsMs = new long[rows];
-        origins = new int[rows];
-    }
-
-    /** Returns a copy that shares no memory with this batch. */
-    public RecordBatch copy() {
-        RecordBatch copy = new RecordBatch(count);
-        copy.keys.copyFrom(keys);
-        copy.values.copyFrom(values);
-        System.arraycopy(timestampsMs, 0, copy.timestampsMs, 0, count);
-        System.arraycopy(origins, 0, copy.origins, 0, count);
-        copy.headers.addAll(headers);
-        copy.headerBytes = headerBytes;
-        copy.count = count;
-        return copy;
+    /** Replaces the rows by copies of those of another batch. */
+    public void copyFrom(RecordBatch from) {
+        clear();
+        count = from.count;
+        keys.copyFrom(from.keys);
+        values.copyFrom(from.values);
+        if (origins.length < count) {
+            timestampsMs = new long[count];
+            origins = new int[count];
+        }
+        System.arraycopy(from.timestampsMs, 0, timestampsMs, 0, count);
+        System.arraycopy(from.origins, 0, origins, 0, count);
+        headers.addAll(from.headers);
+        headerBytes = from.headerBytes;
     }
 
     /** Returns the number of rows. */

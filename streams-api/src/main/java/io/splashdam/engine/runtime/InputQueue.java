@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * a record releases its results.
  */
 final class InputQueue {
+    private static final int MAX_SPARE_BATCHES = 8;
     private final TopicPartition partition;
     private final Task task;
     private final TaskInput input;
     private final Deque<Part> parts = new ArrayDeque<>();
+    private final Deque<SourceBatch> spare;
     private @Nullable Worker worker;
 
     /** True if the record at {@link #index} of the first part has been read. */
@@ -68,7 +70,9 @@ final class InputQueue {
         }
     }
 
-    InputQueue(TopicPartition partition, Task task, TaskInput input) {
+    /** @param spare full batches that have been processed, whose memory the queues of a thread use again */
+    InputQueue(TopicPartition partition, Task task, TaskInput input, Deque<SourceBatch> spare) {
+        this.spare = spare;
         this.partition = partition;
         this.task = task;
         this.input = input;
@@ -103,7 +107,8 @@ final class InputQueue {
 
     /** Adds a copy of a batch. */
     void add(SourceBatch batch) {
-        SourceBatch copy = batch.copy();
+        SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
+        copy.copyFrom(batch);
         sizeBytes += sizeBytes(copy);
         if (worker == null) {
             parts.add(new WholeBatch(copy, input));
@@ -160,6 +165,9 @@ final class InputQueue {
         index = 0;
         if (part.to() == part.batch().records().count()) {
             sizeBytes -= sizeBytes(part.batch());
+            if (spare.size() < MAX_SPARE_BATCHES && part.batch().records().isFull()) {
+                spare.push(part.batch());
+            }
         }
     }
 

@@ -10,20 +10,11 @@ import io.splashdam.engine.operator.RecordBatch;
  * is its offset relative to {@link #baseOffset}.
  */
 public final class SourceBatch {
-    private final RecordBatch records;
+    private final RecordBatch records = new RecordBatch();
     private TopicPartition partition = new TopicPartition("", -1);
     private long baseOffset;
     private long nextOffset;
     private long bytes;
-
-    /** Creates an empty batch. */
-    public SourceBatch() {
-        this(new RecordBatch());
-    }
-
-    private SourceBatch(RecordBatch records) {
-        this.records = records;
-    }
 
     /** Clears the batch and prepares it for records of {@code partition} from {@code baseOffset}. */
     public RecordBatch begin(TopicPartition partition, long baseOffset) {
@@ -46,13 +37,10 @@ public final class SourceBatch {
         this.bytes = bytes;
     }
 
-    /** Returns a copy that stays valid when the source reuses this batch. */
-    SourceBatch copy() {
-        SourceBatch copy = new SourceBatch(records.copy());
-        copy.partition = partition;
-        copy.baseOffset = baseOffset;
-        copy.end(nextOffset, bytes);
-        return copy;
+    /** Replaces the content by a copy of another batch, which stays valid when the source reuses that one. */
+    void copyFrom(SourceBatch read) {
+        begin(read.partition, read.baseOffset).copyFrom(read.records);
+        end(read.nextOffset, read.bytes);
     }
 
     /** Returns the offset of a row, or {@link #nextOffset} if the index is the number of rows. */

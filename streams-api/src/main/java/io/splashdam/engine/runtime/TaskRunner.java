@@ -13,8 +13,10 @@ import io.splashdam.engine.topology.SourceNode;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -45,6 +47,7 @@ final class TaskRunner {
     private final Turn turn = new Turn();
     private final RecordFlow flow;
     private final Map<TopicPartition, InputQueue> queues;
+    private final Deque<SourceBatch> spareBatches = new ArrayDeque<>();
 
     /** The partitions whose offsets are committed with metadata. */
     private final Set<TopicPartition> resumed = new HashSet<>();
@@ -131,7 +134,7 @@ final class TaskRunner {
             downstreamTimes.add(task);
         } else if (local == null && partition < logClient.partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
-            queues.put(read, new InputQueue(read, task, task.source(topic)));
+            queues.put(read, new InputQueue(read, task, task.source(topic), spareBatches));
             task.startReading(topic);
         }
     }
@@ -176,7 +179,7 @@ final class TaskRunner {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        queues.put(added, new InputQueue(added, task, task.source(topic)));
+        queues.put(added, new InputQueue(added, task, task.source(topic), spareBatches));
         setTaskOrder(upstreamFirst);
     }
 
