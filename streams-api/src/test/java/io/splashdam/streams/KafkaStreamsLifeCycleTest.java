@@ -182,8 +182,14 @@ class KafkaStreamsLifeCycleTest {
 
         assertThat(streams.metadataForAllStreamsClients()).isEmpty();
         assertThatThrownBy(streams::start).isInstanceOf(IllegalStateException.class);
-        try (KafkaStreams second = instance("a", "127.0.0.1:1", failing())) {
+        StreamsBuilder stateful = new StreamsBuilder();
+        stateful.stream("lines").groupByKey().count();
+        try (KafkaStreams second = instance("a", "127.0.0.1:1", stateful.build())) {
             assertThatThrownBy(second::start).isInstanceOf(LockException.class);
+        }
+        try (KafkaStreams stateless = instance("a", "127.0.0.1:1", failing())) {
+            stateless.start();
+            assertThat(stateless.state()).isEqualTo(REBALANCING);
         }
         assertThat(streams.close(PATIENCE)).isTrue();
         assertThat(states).containsExactly(REBALANCING, PENDING_SHUTDOWN, NOT_RUNNING);

@@ -24,6 +24,7 @@ import io.splashdam.engine.stores.SharedStore;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreType;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LagInfo;
@@ -48,6 +49,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,7 +114,15 @@ public final class AppThreads {
     public void open(@Nullable StandbyUpdateListener standbyListener) {
         this.standbyListener = standbyListener;
         StartChecks.expectNoConnectors(topology);
-        directory = StateDirectory.open(config.stateDir(), config.applicationId());
+        // As in Kafka Streams, the members of a group may share state.dir if they keep nothing on disk.
+        boolean isShareable = exchange() == Exchange.TOPIC
+                && logClient.hasGroups()
+                && Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
+                        .flatMap(part -> part.stores().stream())
+                        .allMatch(store -> store.type() == StoreType.BuiltIn.IN_MEMORY);
+        directory = isShareable
+                ? StateDirectory.openFirstUnused(config.stateDir(), config.applicationId())
+                : StateDirectory.open(config.stateDir(), config.applicationId());
     }
 
     /**

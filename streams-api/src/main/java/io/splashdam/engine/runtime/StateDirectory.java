@@ -72,6 +72,19 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
+    /** Opens a directory like {@link #open}. If other instances use it, the name gets a number: {@code app#2}, and so on. */
+    public static StateDirectory openFirstUnused(Path root, String applicationId) {
+        for (int number = 1; ; number++) {
+            try {
+                return open(root, number == 1 ? applicationId : applicationId + "#" + number);
+            } catch (StartFailure e) {
+                if (e.kind() != StartFailure.Kind.LOCKED_STATE_DIRECTORY) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private static StartFailure unusable(Path directory, IOException cause) {
         return new StartFailure(
                 StartFailure.Kind.UNUSABLE_STATE_DIRECTORY,
