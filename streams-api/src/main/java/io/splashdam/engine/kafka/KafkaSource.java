@@ -193,7 +193,7 @@ class KafkaSource implements RecordSource {
 
     private void fetch(long timeoutMs) {
         try {
-            ConsumerRecords<Object, Object> polled = consumer().poll(Duration.ofMillis(timeoutMs));
+            ConsumerRecords<Object, Object> polled = pollConsumer(timeoutMs);
             if (isIntercepted || !ClientVersion.IS_CURRENT) {
                 addIntercepted(polled);
             } else {
@@ -209,6 +209,8 @@ class KafkaSource implements RecordSource {
         } catch (WakeupException e) {
             // Another thread has a request for this one.
             log.trace("woken up");
+            // A callback may have failed earlier in this poll, and its tasks must not process their queued records.
+            afterPoll();
         } catch (OffsetOutOfRangeException e) {
             e.offsetOutOfRangePartitions().forEach((partition, position) -> reset(partition, position, e));
         } catch (InconsistentGroupProtocolException e) {
@@ -222,6 +224,18 @@ class KafkaSource implements RecordSource {
             throw e;
         } catch (KafkaException e) {
             throw KafkaFailure.of(settings, "reading", e);
+        }
+    }
+
+    /**
+     * A wake-up ends a poll before it has fetched anything or taken part in a rebalance. Asynchronous calls and workers
+     * can cause one before each poll, so the poll is repeated without waiting.
+     */
+    private ConsumerRecords<Object, Object> pollConsumer(long timeoutMs) {
+        try {
+            return consumer().poll(Duration.ofMillis(timeoutMs));
+        } catch (WakeupException e) {
+            return consumer().poll(Duration.ZERO);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.splashdam.engine.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
@@ -17,6 +19,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.errors.WakeupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,60 @@ class KafkaSourceTest {
                 append(splashdam);
                 assertThat(source.poll(0)).isNull();
                 assertThat(source.isAtEnd(IN)).isFalse();
+            } finally {
+                cluster.close();
+            }
+        }
+    }
+
+    @Test
+    void aWakeupBeforeEachPollDoesNotStopTheReading() {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("in", 1, Map.of());
+            append(splashdam);
+            KafkaCluster cluster = KafkaCluster.at(splashdam.listen(0), Map.of());
+            try (RecordSource source = cluster.source(ProcessingGuarantee.EXACTLY_ONCE)) {
+                source.assign(IN, 0);
+                // Creates the consumer.
+                source.pause(Set.of(new TopicPartition("other", 0)));
+                await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
+                    source.wakeup();
+                    return source.poll(100) != null;
+                });
+            } finally {
+                cluster.close();
+            }
+        }
+    }
+
+    @Test
+    void aFailedCallbackIsReportedAlthoughThePollIsWokenUp() {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            String bootstrap = splashdam.listen(0);
+            KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of());
+            try (KafkaSource source =
+                    new KafkaSource(
+                            cluster,
+                            ClientSettings.of(bootstrap, Map.of()),
+                            ConsumerRole.MAIN,
+                            ProcessingGuarantee.EXACTLY_ONCE,
+                            InstantSource.system()) {
+                        @Override
+                        KafkaConsumer<Object, Object> create() {
+                            return new KafkaConsumer<>(settings.consumer(ConsumerRole.MAIN, isolation)) {
+                                @Override
+                                public ConsumerRecords<Object, Object> poll(Duration timeout) {
+                                    throw new WakeupException();
+                                }
+                            };
+                        }
+
+                        @Override
+                        void afterPoll() {
+                            throw new IllegalStateException("the commit of a revocation has failed");
+                        }
+                    }) {
+                assertThatThrownBy(() -> source.poll(0)).hasMessageContaining("revocation");
             } finally {
                 cluster.close();
             }
