@@ -18,6 +18,7 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -141,6 +142,46 @@ class WorkerThreadsTest {
 
         assertThat(committedInputs()).isEqualTo(seen.get());
         assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
+    }
+
+    @Test
+    void closingDoesNotMakeTheRecordsOfASlowerPartitionLate() throws InterruptedException {
+        splashdam.client().deleteTopic("numbers");
+        splashdam.client().createTopicIfAbsent("numbers", PARTITIONS + 1, Map.of());
+        write(1_000);
+        BatchBuilder later = new BatchBuilder();
+        later.begin(ByteBuffer.allocate(1024));
+        later.append(1_000_000L, null, "later".getBytes(StandardCharsets.UTF_8));
+        splashdam.client().append("numbers", PARTITIONS, later.build());
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
+        AtomicInteger aggregated = new AtomicInteger();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                .filter((key, value) -> {
+                    seen.add(value);
+                    return !value.equals("0 0") || isClosing.join();
+                })
+                .groupBy((key, value) -> "key", Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
+                .aggregate(
+                        () -> 0,
+                        (key, value, last) -> aggregated.incrementAndGet(),
+                        Materialized.with(Serdes.String(), Serdes.Integer()));
+
+        try (var app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> seen.containsAll(Set.of("0 0", "later")));
+            app.close(Duration.ZERO);
+            isClosing.complete(true);
+            app.awaitEnd();
+        }
+        try (var app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> committedInputs() == PARTITIONS * 1_000 + 1);
+        }
+
+        assertThat(aggregated).hasValue(PARTITIONS * 1_000 + 1);
     }
 
     @Test

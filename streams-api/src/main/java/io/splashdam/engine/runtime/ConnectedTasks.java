@@ -29,6 +29,8 @@ final class ConnectedTasks {
     private final boolean isInterleaving;
     private final boolean hasSeveralInputs;
     private final boolean isExchanging;
+    private final Collection<Task> tasks;
+    private final Function<List<InputQueue>, InputOrder> orders;
     private InputOrder order;
 
     /**
@@ -65,6 +67,8 @@ final class ConnectedTasks {
                 .filter(queue -> tasks.containsKey(queue.task()))
                 .sorted(Comparator.comparing(queue -> !joining.contains(queue.task())))
                 .toList();
+        this.tasks = tasks.keySet();
+        this.orders = orders;
         this.order = orders.apply(queues);
     }
 
@@ -76,11 +80,16 @@ final class ConnectedTasks {
         return order;
     }
 
-    /** Leaves out all records but those whose results a worker has computed, and lets none of these wait. */
+    /**
+     * Leaves out all records but those whose results a worker has computed. These wait for older records only if a task
+     * depends on stream time, because the older ones would be late in the next run.
+     */
     void keepOnlyComputed() {
         List<InputQueue> computed =
                 queues.stream().filter(InputQueue::hasWorker).toList();
-        order = new InputOrder(computed, InputOrder.NEVER_WAIT, partition -> true);
+        order = tasks.stream().anyMatch(Task::dependsOnStreamTime)
+                ? orders.apply(computed)
+                : new InputOrder(computed, InputOrder.NEVER_WAIT, partition -> true);
     }
 
     boolean isExchanging() {

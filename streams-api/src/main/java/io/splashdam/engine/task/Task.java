@@ -11,6 +11,7 @@ import io.splashdam.engine.serde.HeadersCodec;
 import io.splashdam.engine.time.CombinedWatermark;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoredHeaders;
 import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.kstream.Watermarks;
@@ -224,6 +225,16 @@ public final class Task implements AutoCloseable {
                 && !usesWatermarks()
                 && operators.values().stream()
                         .allMatch(operator -> operator instanceof StatelessOperator || exchangeOf(operator) != null);
+    }
+
+    /** Returns true if stream time closes windows, removes entries or causes punctuations in this task. */
+    public boolean dependsOnStreamTime() {
+        return punctuations.hasAnyByStreamTime()
+                || (stores != null && stores.all().stream().anyMatch(Task::hasRetention));
+    }
+
+    private static boolean hasRetention(KeyValueStore store) {
+        return store.spec().shape().kind() != StoreShape.Kind.KEY_VALUE || store.expiry() != null;
     }
 
     /** Makes the task add the next records for in-memory partitions to {@code results} instead. */
