@@ -11,7 +11,9 @@ import io.splashdam.local.LocalClient;
 import io.splashdam.local.LocalException;
 import io.splashdam.local.LocalReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -26,11 +28,14 @@ final class EmbeddedSource implements RecordSource {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedSource.class);
     private static final UUID UNKNOWN_ID = new UUID(0, 0);
 
-    /** The maximum number of bytes that are read from a partition at a time. */
-    private static final int READ_BYTES = 1 << 20;
+    // The bytes that are read from a partition at a time: its share of the total, within these bounds.
+    private static final int TOTAL_READ_BYTES = 16 << 20;
+    private static final int MIN_READ_BYTES = 64 << 10;
+    private static final int MAX_READ_BYTES = 1 << 20;
 
     private final LocalClient client;
     private final List<Input> inputs = new ArrayList<>();
+    private final Map<TopicPartition, Input> byPartition = new HashMap<>();
 
     /** The readers of the inputs whose partitions exist. */
     private final List<LocalReader> readers = new ArrayList<>();
@@ -74,6 +79,7 @@ final class EmbeddedSource implements RecordSource {
         LocalReader reader = client.reader(partition.topic(), partition.partition(), offset);
         Input input = new Input(partition, topic == null ? UNKNOWN_ID : topic.id(), reader);
         inputs.add(input);
+        byPartition.put(partition, input);
         readers.add(reader);
         first = readers.get(0);
         // A reader would wait for the log to grow up to its position.
@@ -155,8 +161,9 @@ final class EmbeddedSource implements RecordSource {
     }
 
     private void read(Input input) {
+        int bytes = Math.max(MIN_READ_BYTES, Math.min(MAX_READ_BYTES, TOTAL_READ_BYTES / inputs.size()));
         try {
-            input.decoder.setBatches(input.reader.poll(READ_BYTES, 0), input.reader.position());
+            input.decoder.setBatches(input.reader.poll(bytes, 0), input.reader.position());
         } catch (LocalException e) {
             if (e.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
                 reset(input);
@@ -174,13 +181,8 @@ final class EmbeddedSource implements RecordSource {
 
     @Override
     public boolean isReadToEnd(TopicPartition partition) {
-        for (Input input : inputs) {
-            if (input.partition.equals(partition)) {
-                return input.isDeleted || input.decoder.isEmpty() && input.reader.isAtEnd();
-            }
-        }
-        // The partition is not assigned.
-        return true;
+        Input input = byPartition.get(partition);
+        return input == null || input.isDeleted || (input.decoder.isEmpty() && input.reader.isAtEnd());
     }
 
     @Override
@@ -203,6 +205,7 @@ final class EmbeddedSource implements RecordSource {
     public void close() {
         inputs.forEach(input -> input.reader.close());
         inputs.clear();
+        byPartition.clear();
         readers.clear();
     }
 }

@@ -149,7 +149,7 @@ final class HeldRecords {
                 while (cursor.next()) {
                     long dueMs = ByteBuffer.wrap(cursor.key()).getLong();
                     boolean isEnough = records == MAX_RELEASED_RECORDS || bytes > MAX_RELEASED_BYTES;
-                    if (dueMs > nowMs || isEnough || (records > 0 && thread.isTurnOver())) {
+                    if (dueMs > nowMs || isEnough || (records > 0 && thread.shouldYield())) {
                         return dueMs;
                     }
                     records++;

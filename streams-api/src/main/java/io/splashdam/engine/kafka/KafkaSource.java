@@ -135,7 +135,7 @@ class KafkaSource implements RecordSource {
                 && !toSeek.containsKey(kafkaPartition)
                 && slices.isEmpty()
                 && fetched.stream().noneMatch(records -> records.partition().equals(kafkaPartition))
-                && open.currentLag(kafkaPartition).orElse(Long.MAX_VALUE) == 0;
+                && open.currentLag(kafkaPartition).orElse(Long.MAX_VALUE) <= 0;
     }
 
     /**

@@ -7,8 +7,11 @@ public interface TaskThread {
     /** Returns the time of a monotonic clock in milliseconds. Its origin is arbitrary. */
     long nowMs();
 
-    /** Returns true if the thread has to return to its loop, so that work that can be continued later should stop. */
-    boolean isTurnOver();
+    /**
+     * Returns true if work that can be continued later should stop, because the thread has to return to its loop, or a task
+     * holds too many asynchronous calls.
+     */
+    boolean shouldYield();
 
     /** Reports changes that a cache holds, because the next commit has to forward them. */
     void onChangesCached(int count);

@@ -16,6 +16,7 @@ final class DeferredWork {
 
     DeferredWork(Turn turn) {
         this.turn = turn;
+        turn.setSaturation(() -> tasks.stream().anyMatch(Task::isSaturated));
     }
 
     void tasks(Collection<Task> all) {

@@ -177,7 +177,7 @@ final class RecordFlow {
             records += processRun(group);
             drainExchanges();
             advanceWatermarks.run();
-            isTurnOver |= turn.isTurnOver() || areOutputsFull.getAsBoolean() || areStoresFull();
+            isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean() || areStoresFull();
         }
         for (InputQueue queue : group.queues()) {
             report(queue, nowMs);
@@ -196,7 +196,7 @@ final class RecordFlow {
             }
             queue.processNext();
             records++;
-            isTurnOver = turn.isTurnOver()
+            isTurnOver = turn.isOver()
                     || areOutputsFull.getAsBoolean()
                     || queue.task().isFull();
             if (isTurnOver || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {

@@ -1,6 +1,7 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.engine.operator.TaskThread;
+import java.util.function.BooleanSupplier;
 
 /**
  * Bounds the work that a thread does before it returns to its loop, where it commits, polls and closes. A turn is over after
@@ -14,6 +15,7 @@ final class Turn implements TaskThread {
     private final WakeupSignal signal = new WakeupSignal();
     private final Alarm alarm = new Alarm();
     private WorkLimit cacheLimit = new WorkLimit(Long.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    private BooleanSupplier isSaturated = () -> false;
     private boolean isTimed;
 
     private int cachedChanges;
@@ -31,8 +33,17 @@ final class Turn implements TaskThread {
         }
     }
 
+    /** Sets the test for tasks that hold too many asynchronous calls. */
+    void setSaturation(BooleanSupplier test) {
+        isSaturated = test;
+    }
+
     @Override
-    public boolean isTurnOver() {
+    public boolean shouldYield() {
+        return isOver() || (isTimed && isSaturated.getAsBoolean());
+    }
+
+    boolean isOver() {
         return isTimed && (cacheRoom() <= 0 || alarm.hasExpired());
     }
 

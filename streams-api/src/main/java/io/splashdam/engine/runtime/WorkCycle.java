@@ -42,8 +42,9 @@ final class WorkCycle {
         commitIfDue(hasRead);
     }
 
+    /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */
     private void punctuate() {
-        if (!isPaused && engine.punctuate(clock.millis())) {
+        if (!isPaused && !isAwaitingCalls && engine.punctuate(clock.millis())) {
             metrics.punctuated();
         }
     }
