@@ -9,6 +9,10 @@
   <artifactId>splashdam-state-store</artifactId>
   <name>Splashdam :: state-store</name>
   <description>State stores of topologies, on RocksDB and in memory.</description>
+  <properties>
+    <!-- The tests are independent of each other, and each uses one core. -->
+    <test.forks>${waiting.test.forks}</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -9,6 +9,10 @@
   <artifactId>splashdam-core</artifactId>
   <name>Splashdam :: log-broker :: core</name>
   <description>A durable log with Apache Kafka's semantics, as a library.</description>
+  <properties>
+    <!-- The tests are independent of each other, and each uses one core. -->
+    <test.forks>${waiting.test.forks}</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

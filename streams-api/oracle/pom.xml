@@ -13,6 +13,8 @@
   <properties>
     <!-- The module has only tests, and therefore no jar. -->
     <maven.install.skip>true</maven.install.skip>
+    <!-- The tests are independent of each other, and each uses one core. -->
+    <test.forks>${waiting.test.forks}</test.forks>
   </properties>
 
   <dependencies>
