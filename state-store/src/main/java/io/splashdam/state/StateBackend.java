@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides the storage of the stores of one task. Changes of several stores can be written atomically.
  *
- * <p>Owned by the task's thread. Other threads may read entries, also during a write. Stores are identified by their index in the list with which the backend was opened.
+ * <p>Owned by the task's thread. Other threads may read entries, also during a write. Stores are identified by their
+ * index in the list with which the backend was opened.
  */
 public interface StateBackend extends AutoCloseable {
     /**

@@ -104,8 +104,8 @@ final class StoreSegments {
     }
 
     /**
-     * Returns the segment of a timestamp, or -1 if the segment has been deleted. Advances stream time, unless watermarks
-     * determine it.
+     * Returns the segment of a timestamp, or -1 if the segment has been deleted. Advances stream time, unless
+     * watermarks determine it.
      */
     long segmentToPut(long timeMs) {
         if (usesWatermarks) {

@@ -13,8 +13,9 @@
  * io.splashdam.state.VersionedStore} are views of such a store. Their keys begin with a time segment; see {@link
  * io.splashdam.state.StoreShape}.
  *
- * <p>The task's thread owns all objects. Other threads read a store with {@link io.splashdam.state.KeyValueStore#read}. A backend is never ahead of the changelog, because {@link
- * io.splashdam.state.StateStores#commit} is called after the changelog records have been committed.
+ * <p>The task's thread owns all objects. Other threads read a store with {@link io.splashdam.state.KeyValueStore#read}.
+ * A backend is never ahead of the changelog, because {@link io.splashdam.state.StateStores#commit} is called after the
+ * changelog records have been committed.
  */
 @NullMarked
 package io.splashdam.state;

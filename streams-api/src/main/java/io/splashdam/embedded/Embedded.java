@@ -59,9 +59,9 @@ public final class Embedded implements LogClient {
     /**
      * Returns the connection of an application to this broker.
      *
-     * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node ignores them,
-     *     but refuses interceptors and partitioners.
-     *     The security settings of the node apply unless they are replaced here.
+     * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node
+     *     ignores them, but refuses interceptors and partitioners. The security settings of the node apply unless they
+     *     are replaced here.
      * @throws StartFailure if the broker belongs to a cluster, and {@code kafka-clients} is not on the class path
      */
     public static LogClient on(Splashdam splashdam, Map<String, ?> clientConfig) {

@@ -247,8 +247,8 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Returns the metrics of the instance, its threads, its tasks, their stores and the clients that are open now, and those that
-     * processors have added.
+     * Returns the metrics of the instance, its threads, its tasks, their stores and the clients that are open now, and
+     * those that processors have added.
      */
     public Map<MetricName, ? extends Metric> metrics() {
         Map<MetricName, Metric> all = new HashMap<>(clients.metrics());

@@ -686,8 +686,9 @@ public final class StreamsApp implements AutoCloseable {
     }
 
     /**
-     * Returns a read-only view of a key-value store of the running application. Its methods read on the caller's thread.
-     * They throw an {@link io.splashdam.streams.errors.InvalidStateStoreException} while the store is being restored.
+     * Returns a read-only view of a key-value store of the running application. Its methods read on the caller's
+     * thread. They throw an {@link io.splashdam.streams.errors.InvalidStateStoreException} while the store is being
+     * restored.
      *
      * @throws IllegalArgumentException if there is no such store
      */

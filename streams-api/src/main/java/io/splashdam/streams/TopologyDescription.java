@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a topology for people and tools. {@code toString} returns the same text as Kafka Streams, which existing
- * viewers can read. As in Kafka Streams, {@code equals} compares only the ids of the sub-topologies. Compare the texts or the
- * nodes to find other differences. Immutable.
+ * viewers can read. As in Kafka Streams, {@code equals} compares only the ids of the sub-topologies. Compare the texts
+ * or the nodes to find other differences. Immutable.
  *
  * <pre>{@code
  * System.out.println(topology.describe());

@@ -14,7 +14,9 @@ public interface GroupOffsets {
      * @param metadata a text of the application, which may be empty
      */
     record Committed(long offset, String metadata) {
-        /** Combines offsets with their metadata. A partition without an entry in {@code metadata} gets an empty text. */
+        /**
+         * Combines offsets with their metadata. A partition without an entry in {@code metadata} gets an empty text.
+         */
         public static Map<TopicPartition, Committed> of(
                 Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {
             Map<TopicPartition, Committed> all = new HashMap<>();

@@ -31,8 +31,8 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
 
 /**
- * Counts records by key and calls a slow function for them. It measures commits, queries, a rebalance and {@code close}.
- * A time that is missing in the result was not reached.
+ * Counts records by key and calls a slow function for them. It measures commits, queries, a rebalance and {@code
+ * close}. A time that is missing in the result was not reached.
  */
 public final class SlowApplication {
     /** The number of commits that each scenario waits for. */
@@ -67,8 +67,8 @@ public final class SlowApplication {
     }
 
     /**
-     * The arguments are the broker, the file for the result, the scenario, the processing guarantee, the milliseconds of
-     * each call, and the number of waiting records.
+     * The arguments are the broker, the file for the result, the scenario, the processing guarantee, the milliseconds
+     * of each call, and the number of waiting records.
      */
     public static void main(String[] arguments) throws Exception {
         SlowApplication program = new SlowApplication(arguments[0], arguments[3], Long.parseLong(arguments[4]));

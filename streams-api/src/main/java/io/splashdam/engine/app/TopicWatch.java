@@ -178,7 +178,9 @@ final class TopicWatch implements AutoCloseable {
         }
     }
 
-    /** Refuses a plan in which a repartitioning in the process sends keys to other tasks than those with their state. */
+    /**
+     * Refuses a plan in which a repartitioning in the process sends keys to other tasks than those with their state.
+     */
     private void expectSameOwners(Plan next) {
         for (SubTopology part : next.topology().subTopologies()) {
             part.sources().stream().flatMap(source -> source.topics().stream()).forEach(topic -> {

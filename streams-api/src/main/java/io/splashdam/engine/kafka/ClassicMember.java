@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of a group with Kafka's classic protocol. The leader assigns the tasks in a {@link Rebalance}.
  *
- * <p>The default {@code group.instance.id} does not change when the application restarts with the same state directory. If it
- * returns before the session expires, it gets its tasks back without a rebalance (KIP-345).
+ * <p>The default {@code group.instance.id} does not change when the application restarts with the same state directory.
+ * If it returns before the session expires, it gets its tasks back without a rebalance (KIP-345).
  *
  * <p>Owned by a stream thread, except {@link #wakeup}, which any thread may call.
  */

@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * <p>If the response to a commit is lost, a new producer with the same transactional id completes the open transaction.
  * The offsets of the group then show whether it was committed or aborted.
  *
- * <p>A transaction begins with its first record. If a member's functions then take longer than its timeout, as when many
- * windows close at once, the same would happen in each attempt. The member therefore holds its records in memory from then
- * on, and its transactions last only as long as their commits.
+ * <p>A transaction begins with its first record. If a member's functions then take longer than its timeout, as when
+ * many windows close at once, the same would happen in each attempt. The member therefore holds its records in memory
+ * from then on, and its transactions last only as long as their commits.
  *
  * <p>Owned by a stream thread.
  */
@@ -192,7 +192,9 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         metadata.putAll(ofOffsets);
     }
 
-    /** Counts only held records, because the producer sends on its own and limits its buffer by {@code buffer.memory}. */
+    /**
+     * Counts only held records, because the producer sends on its own and limits its buffer by {@code buffer.memory}.
+     */
     @Override
     public long bufferedBytes() {
         return sent.heldBytes();

@@ -138,7 +138,9 @@ final class SentRecords {
         }
     }
 
-    /** Passes refused records to their handlers. Returns true if there were any, whose dead letters may be on their way. */
+    /**
+     * Passes refused records to their handlers. Returns true if there were any, whose dead letters may be on their way.
+     */
     boolean handleRefusals() {
         boolean hasHandled = false;
         for (Refusal refusal = refusals.poll(); refusal != null; refusal = refusals.poll()) {
@@ -179,8 +181,8 @@ final class SentRecords {
     }
 
     /**
-     * Returns the offset after the last record of each partition that was named when a record was sent. Must be called when all
-     * records have been acknowledged.
+     * Returns the offset after the last record of each partition that was named when a record was sent. Must be called
+     * when all records have been acknowledged.
      */
     Map<TopicPartition, Long> ends() {
         Map<TopicPartition, Long> ends = new HashMap<>();

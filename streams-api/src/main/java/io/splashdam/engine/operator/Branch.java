@@ -5,8 +5,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards each record to the first branch whose predicate returns true. All other records go to the default branch, or are
- * dropped if there is none.
+ * Forwards each record to the first branch whose predicate returns true. All other records go to the default branch, or
+ * are dropped if there is none.
  */
 public final class Branch implements StatelessOperator {
     private final Output output;

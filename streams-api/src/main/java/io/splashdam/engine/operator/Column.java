@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the keys or the values of a {@link RecordBatch}. Each is a slice of bytes, or null.
  *
- * <p>Owned by one thread. All slices lie in one array, which the column either owns ({@link #addBytes}) or borrows ({@link
- * #borrow}).
+ * <p>Owned by one thread. All slices lie in one array, which the column either owns ({@link #addBytes}) or borrows
+ * ({@link #borrow}).
  */
 public final class Column {
     private static final int NULL = -1;

@@ -3,11 +3,11 @@ package io.splashdam.engine.operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the records that were derived from the same input record. The numbers are the same when the input is processed
- * again after a failure.
+ * Numbers the records that were derived from the same input record. The numbers are the same when the input is
+ * processed again after a failure.
  *
- * <p>The numbers follow the order in which an operator receives the records. An operator that forwards records in another
- * order therefore has to give each of them an origin {@linkplain Origin#withNumber with its number}.
+ * <p>The numbers follow the order in which an operator receives the records. An operator that forwards records in
+ * another order therefore has to give each of them an origin {@linkplain Origin#withNumber with its number}.
  *
  * <pre>
  *   offset 7 ─flatMap─► 0, 1, 2

@@ -7,10 +7,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key or a value of a {@link Row}: an object, bytes with their codec, or null. Bytes are deserialized when the object
- * is requested for the first time, so bytes that no function reads are only copied.
+ * The key or a value of a {@link Row}: an object, bytes with their codec, or null. Bytes are deserialized when the
+ * object is requested for the first time, so bytes that no function reads are only copied.
  *
- * <p>Owned by the task's thread. A field is valid until the receiving operator returns, unless it is {@linkplain #copy copied}.
+ * <p>Owned by the task's thread. A field is valid until the receiving operator returns, unless it is {@linkplain #copy
+ * copied}.
  */
 public final class Field {
     private static final byte[] NO_BYTES = {};

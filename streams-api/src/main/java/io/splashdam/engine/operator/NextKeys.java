@@ -5,8 +5,8 @@ import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
 
 /**
- * The serialized keys of the records that an operator is likely to receive next: the rows of a batch from {@code from} to
- * {@code to} (exclusive). See {@link Operator#readAhead}.
+ * The serialized keys of the records that an operator is likely to receive next: the rows of a batch from {@code from}
+ * to {@code to} (exclusive). See {@link Operator#readAhead}.
  *
  * @param hasTimestamps false if a timestamp extractor replaces the timestamps of the batch
  */

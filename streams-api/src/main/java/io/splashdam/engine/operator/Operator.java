@@ -6,8 +6,8 @@ public interface Operator {
     void process(Row in);
 
     /**
-     * Announces keys that are likely to come next, so that their entries can be loaded together. This is only a hint: it
-     * must not change a result or call a function of the application. Operators that keep the key pass it on.
+     * Announces keys that are likely to come next, so that their entries can be loaded together. This is only a hint:
+     * it must not change a result or call a function of the application. Operators that keep the key pass it on.
      */
     default void readAhead(NextKeys keys) {}
 

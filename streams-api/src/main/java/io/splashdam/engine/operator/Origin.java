@@ -4,9 +4,11 @@ import io.splashdam.cluster.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the record with which a row has entered its task. All rows that are derived from a record share one instance.
+ * Identifies the record with which a row has entered its task. All rows that are derived from a record share one
+ * instance.
  *
- * <p>Owned by the task's thread. It is valid until the receiving operator returns, unless it is {@linkplain #copy copied}.
+ * <p>Owned by the task's thread. It is valid until the receiving operator returns, unless it is {@linkplain #copy
+ * copied}.
  */
 // A partition is always passed as the same instance.
 @SuppressWarnings("ReferenceEquality")
@@ -85,8 +87,8 @@ public final class Origin {
     }
 
     /**
-     * Returns the number of an intermediate record among those with this offset, or an empty string for the record itself;
-     * see {@link DerivedRecordNumbers}.
+     * Returns the number of an intermediate record among those with this offset, or an empty string for the record
+     * itself; see {@link DerivedRecordNumbers}.
      */
     public String number() {
         return number;

@@ -53,8 +53,8 @@ public final class Output {
     }
 
     /**
-     * Excludes a child from {@link #forward(Row)}. It gets only the records of {@link #forwardToExcluded}. Must be called
-     * before the child is added.
+     * Excludes a child from {@link #forward(Row)}. It gets only the records of {@link #forwardToExcluded}. Must be
+     * called before the child is added.
      */
     public void excludeChild(String child) {
         excludedName = child;

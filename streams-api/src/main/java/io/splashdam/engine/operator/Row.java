@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record on its way from one operator to the next.
  *
- * <p>Owned by the task's thread. A row is valid until the receiving operator returns, because its sender may {@linkplain #reuse reuse} it.
+ * <p>Owned by the task's thread. A row is valid until the receiving operator returns, because its sender may
+ * {@linkplain #reuse reuse} it.
  */
 public final class Row {
     private final Field key;
@@ -77,7 +78,9 @@ public final class Row {
         headers = changed;
     }
 
-    /** Returns a row with {@linkplain Field#reusable reusable} fields, for a sender that has many records to pass on. */
+    /**
+     * Returns a row with {@linkplain Field#reusable reusable} fields, for a sender that has many records to pass on.
+     */
     public static Row reusable() {
         return new Row(Field.reusable(), Field.reusable(), 0, List.of(), null);
     }

@@ -59,7 +59,9 @@ public final class StoreExpiry {
         return expiry.timeMs();
     }
 
-    /** Passes on the slots of the expired entries that the current commit deletes. {@code delete} has to delete them. */
+    /**
+     * Passes on the slots of the expired entries that the current commit deletes. {@code delete} has to delete them.
+     */
     public void forEachExpired(IntConsumer delete) {
         slots = slots.length == 0 ? new int[MAX_PER_COMMIT] : slots;
         int count = expiry.removeExpired(slots);

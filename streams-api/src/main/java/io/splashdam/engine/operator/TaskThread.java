@@ -8,8 +8,8 @@ public interface TaskThread {
     long nowMs();
 
     /**
-     * Returns true if work that can be continued later should stop, because the thread has to return to its loop, or a task
-     * holds too many asynchronous calls.
+     * Returns true if work that can be continued later should stop, because the thread has to return to its loop, or a
+     * task holds too many asynchronous calls.
      */
     boolean shouldYield();
 

@@ -1,6 +1,6 @@
 /**
- * The operators of a topology. Each operator processes one record and forwards its results at once, so a record passes all
- * operators of its task before the next one starts (ADR 60).
+ * The operators of a topology. Each operator processes one record and forwards its results at once, so a record passes
+ * all operators of its task before the next one starts (ADR 60).
  *
  * <pre>
  *   Row: key value timestamp headers origin        bytes are deserialized at their first use

@@ -4,8 +4,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a thread when a {@linkplain Turn turn} is over. A timer sets a flag, because reading the clock after each record is too
- * expensive; see "One record at a time" in docs/performance-notes.md.
+ * Tells a thread when a {@linkplain Turn turn} is over. A timer sets a flag, because reading the clock after each
+ * record is too expensive; see "One record at a time" in docs/performance-notes.md.
  *
  * <p>Used by one thread at a time.
  */

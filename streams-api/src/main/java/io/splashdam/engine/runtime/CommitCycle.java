@@ -94,8 +94,8 @@ final class CommitCycle {
     }
 
     /**
-     * Begins a commit after {@link #flush}. No other commit may be pending. Records that are processed from now on belong to the next
-     * commit.
+     * Begins a commit after {@link #flush}. No other commit may be pending. Records that are processed from now on
+     * belong to the next commit.
      *
      * @param hasRead false if nothing has been read since the last commit, so that the offsets are unchanged
      * @return the number of changes written to changelogs

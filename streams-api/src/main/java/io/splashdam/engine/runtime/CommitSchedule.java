@@ -1,9 +1,9 @@
 package io.splashdam.engine.runtime;
 
 /**
- * Decides when to commit. While there is input to process, a commit begins after the commit interval, or when a limit has
- * been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the thread
- * nor the disk is busy.
+ * Decides when to commit. While there is input to process, a commit begins after the commit interval, or when a limit
+ * has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
+ * thread nor the disk is busy.
  *
  * <p>Has no side effects and reads no clock.
  */

@@ -102,14 +102,16 @@ final class ConnectedTasks {
     }
 
     /**
-     * Returns true if the exchanges must be empty before a record of this queue is processed. Otherwise a task could receive
-     * a later record first: from the log, through a second exchange, or from another task in between.
+     * Returns true if the exchanges must be empty before a record of this queue is processed. Otherwise a task could
+     * receive a later record first: from the log, through a second exchange, or from another task in between.
      */
     boolean needsEmptyExchanges(InputQueue queue) {
         return isInterleaving || (!joining.isEmpty() && joining.contains(queue.task()));
     }
 
-    /** Returns the queue whose record is next. Null if there is none, or if a task holds too many asynchronous calls. */
+    /**
+     * Returns the queue whose record is next. Null if there is none, or if a task holds too many asynchronous calls.
+     */
     @Nullable
     InputQueue next() {
         for (int i = 0; i < deferring.size(); i++) {

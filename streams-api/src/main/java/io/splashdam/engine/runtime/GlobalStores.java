@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  *                                         ▲ read by any thread
  * </pre>
  *
- * <p>One thread fills the stores, and another one flushes them. The lock of this object keeps them apart. Readers do not
- * need it, so that they do not wait for the processor of a store.
+ * <p>One thread fills the stores, and another one flushes them. The lock of this object keeps them apart. Readers do
+ * not need it, so that they do not wait for the processor of a store.
  */
 public final class GlobalStores implements AutoCloseable {
     /** The heap size for the changed and recently used entries of one global store. */

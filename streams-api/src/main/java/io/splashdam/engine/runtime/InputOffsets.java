@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds the offsets that an engine knows of its input partitions, so that the metadata of tasks needs no broker. Written
- * by the engine's thread, and read by any thread.
+ * Holds the offsets that an engine knows of its input partitions, so that the metadata of tasks needs no broker.
+ * Written by the engine's thread, and read by any thread.
  */
 public final class InputOffsets {
     private static final long UNKNOWN = -1;

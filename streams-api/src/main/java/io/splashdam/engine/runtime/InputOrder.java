@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the records of several partitions: the next record always comes from the partition whose next record is the
- * oldest. Records that exist in the log are always waited for. For records that have not been written yet, the others wait
- * until their partition has been empty for {@code max.task.idle.ms} (KIP-695).
+ * oldest. Records that exist in the log are always waited for. For records that have not been written yet, the others
+ * wait until their partition has been empty for {@code max.task.idle.ms} (KIP-695).
  *
  * <pre>
  *   a  5 7 9      ─► 5 (a)  6 (b)  7 (a)     9 (a) follows only when b has been read to its end
@@ -66,7 +66,9 @@ final class InputOrder {
         queues.forEach(queue -> empty.add(new Input(queue, empty.size())));
     }
 
-    /** Looks at the empty queues again. Must be called before {@link #next} if records were added or time has passed. */
+    /**
+     * Looks at the empty queues again. Must be called before {@link #next} if records were added or time has passed.
+     */
     void refresh(long timeMs) {
         nowMs = timeMs;
         putBackCurrent();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the records of one partition that have been read from the log, until their task processes them one by one.
  *
- * <p>Owned by the stream thread. If the task runs on a {@link Worker}, the queue holds the worker's results, and processing
- * a record releases its results.
+ * <p>Owned by the stream thread. If the task runs on a {@link Worker}, the queue holds the worker's results, and
+ * processing a record releases its results.
  */
 final class InputQueue {
     private static final int MAX_SPARE_BATCHES = 8;

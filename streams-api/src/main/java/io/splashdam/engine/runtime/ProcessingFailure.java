@@ -21,8 +21,8 @@ public final class ProcessingFailure extends StreamsException {
     }
 
     /**
-     * Returns the exception with which the thread stops or starts again: that of the log if an operator could not access
-     * it, and otherwise one that names the record and the operator.
+     * Returns the exception with which the thread stops or starts again: that of the log if an operator could not
+     * access it, and otherwise one that names the record and the operator.
      *
      * @param otherwise describes the place if the record's position is unknown
      */

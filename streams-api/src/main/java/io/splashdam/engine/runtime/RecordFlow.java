@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the records that a thread has read through its tasks, one at a time and in short {@linkplain Turn turns} (ADR 60).
+ * Moves the records that a thread has read through its tasks, one at a time and in short {@linkplain Turn turns} (ADR
+ * 60).
  *
  * <pre>
  *   add ─► InputQueue ─┐ oldest first
@@ -94,8 +95,8 @@ final class RecordFlow {
     }
 
     /**
-     * Lets worker threads run the stateless tasks before a repartitioning in memory. Their results are processed at the end
-     * of a run whether or not older records remain, so tasks with several inputs must not depend on them.
+     * Lets worker threads run the stateless tasks before a repartitioning in memory. Their results are processed at the
+     * end of a run whether or not older records remain, so tasks with several inputs must not depend on them.
      */
     void startWorkers(int count) {
         List<InputQueue> stateless = groups.stream()

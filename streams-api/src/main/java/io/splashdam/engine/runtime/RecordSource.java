@@ -31,8 +31,8 @@ public interface RecordSource extends AutoCloseable {
     }
 
     /**
-     * Returns false if the log may have records of a partition that have not been returned yet. If records are ordered by
-     * timestamp, other partitions wait for them (KIP-695).
+     * Returns false if the log may have records of a partition that have not been returned yet. If records are ordered
+     * by timestamp, other partitions wait for them (KIP-695).
      */
     boolean isReadToEnd(TopicPartition partition);
 

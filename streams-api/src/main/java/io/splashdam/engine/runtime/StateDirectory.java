@@ -72,7 +72,10 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /** Opens a directory like {@link #open}. If other instances use it, the name gets a number: {@code app#2}, and so on. */
+    /**
+     * Opens a directory like {@link #open}. If other instances use it, the name gets a number: {@code app#2}, and so
+     * on.
+     */
     public static StateDirectory openFirstUnused(Path root, String applicationId) {
         for (int number = 1; ; number++) {
             try {

@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks that one thread runs. Builds and connects them, and passes them the wall clock; the {@link RecordFlow} passes them their records.
+ * The tasks that one thread runs. Builds and connects them, and passes them the wall clock; the {@link RecordFlow}
+ * passes them their records.
  *
  * <p>Owned by the stream thread. After any exception it must be closed.
  */

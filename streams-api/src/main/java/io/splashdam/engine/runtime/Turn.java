@@ -4,8 +4,8 @@ import io.splashdam.engine.operator.TaskThread;
 import java.util.function.BooleanSupplier;
 
 /**
- * Bounds the work that a thread does before it returns to its loop, where it commits, polls and closes. A turn is over after
- * a short time, or when the caches hold as many changes as one commit can forward.
+ * Bounds the work that a thread does before it returns to its loop, where it commits, polls and closes. A turn is over
+ * after a short time, or when the caches hold as many changes as one commit can forward.
  *
  * <p>Owned by the engine's thread, except {@link #wakeup}. An engine without a thread, as in tests, has no such limits.
  */

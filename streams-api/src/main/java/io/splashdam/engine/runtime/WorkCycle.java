@@ -6,8 +6,8 @@ import io.splashdam.engine.runtime.CommitSchedule.Step;
 import java.time.InstantSource;
 
 /**
- * Does one round of a stream thread's work: punctuate, poll, process, commit. A round takes at most {@value #MAX_WAIT_MS} ms
- * if there is nothing to do, and otherwise about one {@link Turn} and one record.
+ * Does one round of a stream thread's work: punctuate, poll, process, commit. A round takes at most {@value
+ * #MAX_WAIT_MS} ms if there is nothing to do, and otherwise about one {@link Turn} and one record.
  *
  * <p>Owned by the stream thread. It is replaced together with its engine.
  */
@@ -49,7 +49,9 @@ final class WorkCycle {
         }
     }
 
-    /** Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read. */
+    /**
+     * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
+     */
     private boolean poll() {
         source.pause(engine.partitionsToPause());
         SourceBatch batch = source.poll(waitMs());

@@ -3,8 +3,8 @@ package io.splashdam.engine.runtime;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits a number of pending items, such as the changes in caches, to what can be processed within a time budget. The cost
- * of an item depends on the application's functions, so the limit begins low and follows the measured time.
+ * Limits a number of pending items, such as the changes in caches, to what can be processed within a time budget. The
+ * cost of an item depends on the application's functions, so the limit begins low and follows the measured time.
  *
  * <p>Has no side effects and reads no clock. Written by one thread; any thread may read the limit.
  */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   worker                    └─► task.process ─┘
  * </pre>
  *
- * <p>A record counts as processed when its results have been released, so a commit does not wait for a worker. The lock of
- * this object guards both queues; it is not held while the task runs.
+ * <p>A record counts as processed when its results have been released, so a commit does not wait for a worker. The lock
+ * of this object guards both queues; it is not held while the task runs.
  */
 final class Worker {
     private static final int MAX_PART_RECORDS = 8192;

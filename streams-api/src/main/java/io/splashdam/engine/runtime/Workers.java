@@ -58,7 +58,9 @@ final class Workers implements AutoCloseable {
                 && !threads.isShutdown();
     }
 
-    /** Runs work and then wakes up the stream thread, unless the workers have been closed. May be called by any thread. */
+    /**
+     * Runs work and then wakes up the stream thread, unless the workers have been closed. May be called by any thread.
+     */
     void execute(Runnable work) {
         try {
             threads.execute(() -> {

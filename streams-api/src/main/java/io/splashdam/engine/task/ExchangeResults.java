@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds what a task on a worker thread has written to in-memory partitions. The worker fills it, and then passes it to the
- * stream thread.
+ * Holds what a task on a worker thread has written to in-memory partitions. The worker fills it, and then passes it to
+ * the stream thread.
  */
 public final class ExchangeResults {
     private final RecordBatch rows = new RecordBatch();
@@ -29,7 +29,10 @@ public final class ExchangeResults {
         return rows.sizeBytes();
     }
 
-    /** Adds the records from {@code from} to {@code to} (exclusive), which stem from one input record, to their partitions. */
+    /**
+     * Adds the records from {@code from} to {@code to} (exclusive), which stem from one input record, to their
+     * partitions.
+     */
     public void release(int from, int to, TopicPartition read, long readOffset) {
         for (int row = from; row < to; row++) {
             partitions.get(row).add(rows, row, read, readOffset);

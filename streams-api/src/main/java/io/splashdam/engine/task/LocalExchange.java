@@ -4,7 +4,9 @@ import io.splashdam.engine.operator.Row;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces a repartition topic: passes each record of a sink to the in-memory partition of the task that owns its key. */
+/**
+ * Replaces a repartition topic: passes each record of a sink to the in-memory partition of the task that owns its key.
+ */
 final class LocalExchange implements SinkTarget {
     private final LocalPartition[] partitions;
 

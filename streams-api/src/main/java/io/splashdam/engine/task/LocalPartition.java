@@ -8,8 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory partition of a repartition topic. It collects records with new keys from any task, and passes them to the
- * task that owns these keys, within the same process and the same commit.
+ * An in-memory partition of a repartition topic. It collects records with new keys from any task, and passes them to
+ * the task that owns these keys, within the same process and the same commit.
  *
  * <p>Owned by the stream thread.
  */

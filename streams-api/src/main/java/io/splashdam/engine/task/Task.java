@@ -114,7 +114,9 @@ public final class Task implements AutoCloseable {
         return taskProgress.streamTimeMs();
     }
 
-    /** Returns the metadata for the offset of an input with this partition time. Called after the task has been flushed. */
+    /**
+     * Returns the metadata for the offset of an input with this partition time. Called after the task has been flushed.
+     */
     public CommitMetadata commitMetadata(long partitionTimeMs) {
         return new CommitMetadata(partitionTimeMs, taskProgress.emittedMs());
     }

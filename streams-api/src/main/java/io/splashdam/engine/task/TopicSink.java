@@ -17,13 +17,15 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes records and writes them to a topic, or to its replacement in memory. Records that cannot be written go to the
- * exception handlers.
+ * Serializes records and writes them to a topic, or to its replacement in memory. Records that cannot be written go to
+ * the exception handlers.
  *
  * <p>Owned by the task's thread.
  */
 final class TopicSink implements Operator {
-    /** Records without a key go to the next partition after so many bytes, as with the producer's sticky partitioner. */
+    /**
+     * Records without a key go to the next partition after so many bytes, as with the producer's sticky partitioner.
+     */
     private static final int STICKY_BYTES = 16 << 10;
 
     private final SinkNode node;

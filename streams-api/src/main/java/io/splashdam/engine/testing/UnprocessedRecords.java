@@ -38,8 +38,8 @@ public final class UnprocessedRecords {
     }
 
     /**
-     * Removes and returns the next record. Returns null if there is none, or if one of the topics that are read has been
-     * empty for less than {@code max.task.idle.ms}.
+     * Removes and returns the next record. Returns null if there is none, or if one of the topics that are read has
+     * been empty for less than {@code max.task.idle.ms}.
      */
     public @Nullable Entry poll(Set<String> topics, long nowMs, long maxIdleMs) {
         if (byTime.isEmpty() || (maxIdleMs > 0 && isIdling(topics, nowMs, maxIdleMs))) {

@@ -11,7 +11,10 @@ import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 final class Contents {
     private Contents() {}
 
-    /** Returns the entries of a key-value, window or session store. They are sorted, because their order is not specified. */
+    /**
+     * Returns the entries of a key-value, window or session store. They are sorted, because their order is not
+     * specified.
+     */
     @SuppressWarnings("unchecked")
     static List<String> of(Object store) {
         List<String> contents = new ArrayList<>();

@@ -75,7 +75,10 @@ final class Parts {
     /** How much of the result of the current step is defined. */
     private Defined ofStep = Defined.ORDER;
 
-    /** True if the table of the current step comes from a join of tables, whose old values may never have been forwarded. */
+    /**
+     * True if the table of the current step comes from a join of tables, whose old values may never have been
+     * forwarded.
+     */
     boolean isBehindJoin;
 
     Parts(Choices choices, List<String> keys, boolean isOnBroker) {
@@ -188,8 +191,8 @@ final class Parts {
     }
 
     /**
-     * Returns an input of a join of tables. With caches, it has no deletions: a cache forwards nothing for a key that is
-     * added and deleted between two commits, although the other side may have been joined with it.
+     * Returns an input of a join of tables. With caches, it has no deletions: a cache forwards nothing for a key that
+     * is added and deleted between two commits, although the other side may have been joined with it.
      */
     KTable<String, String> tableToJoin() {
         if (!dependsOnCommits()) {

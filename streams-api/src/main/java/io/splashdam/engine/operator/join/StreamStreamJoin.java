@@ -262,7 +262,9 @@ public final class StreamStreamJoin implements Operator {
         }
     }
 
-    /** If the joiner throws an exception, the waiting record is skipped, not the one whose arrival has ended the wait. */
+    /**
+     * If the joiner throws an exception, the waiting record is skipped, not the one whose arrival has ended the wait.
+     */
     private void release(WaitingRecords.Waiting waited, @Nullable Row in) {
         Field waitedKey = Field.of(waited.key(), keySerdeOf(waited));
         Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;

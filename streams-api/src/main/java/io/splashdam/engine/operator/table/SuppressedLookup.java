@@ -4,8 +4,8 @@ import io.splashdam.engine.operator.Field;
 import io.splashdam.engine.operator.TaskProgress;
 
 /**
- * Reads a suppressed table. A key whose changes are held back still has the value from before them, without a timestamp.
- * All other keys have the values of the upstream table.
+ * Reads a suppressed table. A key whose changes are held back still has the value from before them, without a
+ * timestamp. All other keys have the values of the upstream table.
  *
  * <p>Owned by the task's thread.
  */

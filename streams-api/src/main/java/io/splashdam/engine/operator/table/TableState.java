@@ -160,8 +160,8 @@ public final class TableState {
     }
 
     /**
-     * Returns the {@linkplain Row#oldValue old value} for the next change of a slot. It is a copy, because an aggregator
-     * may modify its aggregate.
+     * Returns the {@linkplain Row#oldValue old value} for the next change of a slot. It is a copy, because an
+     * aggregator may modify its aggregate.
      *
      * @param initial the old value if the slot has none, as in the aggregations of streams in Kafka Streams
      */
@@ -182,8 +182,8 @@ public final class TableState {
     }
 
     /**
-     * Sets the value of a slot, or deletes it if {@code next} is null. Forwards the change, unless only the last value of
-     * each commit is forwarded.
+     * Sets the value of a slot, or deletes it if {@code next} is null. Forwards the change, unless only the last value
+     * of each commit is forwarded.
      */
     void update(int slot, Row in, Field next, @Nullable Field old, long timestampMs) {
         long validToMs = VersionedStore.VALID_TO_UNDEFINED;
@@ -264,7 +264,9 @@ public final class TableState {
         forwardCached(flushed.reuse(timestampMs, headers, origin), store, slot, valueSerde, isOldValueSent, output);
     }
 
-    /** Forwards a reusable row with the value of a slot, and the value that it had at the last commit if that is needed. */
+    /**
+     * Forwards a reusable row with the value of a slot, and the value that it had at the last commit if that is needed.
+     */
     public static void forwardCached(
             Row row, KeyValueStore store, int slot, Codec<?> codec, boolean isOldValueSent, Output output) {
         int prefixBytes = store.spec().layout().prefixBytes();

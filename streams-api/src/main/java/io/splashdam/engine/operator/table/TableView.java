@@ -31,7 +31,10 @@ public interface TableView {
     enum Version {
         /** The latest value. */
         LATEST,
-        /** The latest value, unless it has expired at the time to which the lookup has {@linkplain Lookup#advance advanced}. */
+        /**
+         * The latest value, unless it has expired at the time to which the lookup has {@linkplain Lookup#advance
+         * advanced}.
+         */
         UNEXPIRED,
         /** Like {@link #UNEXPIRED}, but the version that was valid at the timestamp if the table is versioned. */
         AS_OF;

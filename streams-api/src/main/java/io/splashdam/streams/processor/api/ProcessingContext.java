@@ -68,8 +68,9 @@ public interface ProcessingContext {
     long currentStreamTimeMs();
 
     /**
-     * Returns the source of the current record. In a punctuation and for its records, the topic is null, and partition and offset
-     * are -1. The offset is also -1 after a repartitioning in memory. Empty in {@code init} and {@code close}.
+     * Returns the source of the current record. In a punctuation and for its records, the topic is null, and partition
+     * and offset are -1. The offset is also -1 after a repartitioning in memory. Empty in {@code init} and {@code
+     * close}.
      */
     Optional<RecordMetadata> recordMetadata();
 }
