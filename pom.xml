@@ -125,6 +125,8 @@
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args}</test.jvm.args>
     <!-- Short tests end before the second compiler pays off. The profile soak uses it. -->
     <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
+    <!-- The checks of Error Prone that only warn cannot fail a build, and take most of its time. -->
+    <errorprone.flags>-XepDisableAllWarnings</errorprone.flags>
     <!-- JVMs that run test classes of a module at the same time. -->
     <test.forks>1</test.forks>
     <waiting.test.forks>2</waiting.test.forks>
@@ -413,7 +415,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.flags} -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -428,8 +430,7 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <!-- Tests get the checks that fail a build. Those that only warn take most of the time. -->
-                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
