@@ -113,7 +113,13 @@ final class DemoRun {
                 ends.put(new TopicPartition(WordCount.LINES, partition), end);
             }
         }
-        while (!client.groupOffsets().committed(APPLICATION).join().entrySet().containsAll(ends.entrySet())) {
+        // An empty text has no offsets to wait for, but the store can be queried only when the application runs.
+        while (app.state() != State.RUNNING
+                || !client.groupOffsets()
+                        .committed(APPLICATION)
+                        .join()
+                        .entrySet()
+                        .containsAll(ends.entrySet())) {
             if (app.state() == State.ERROR) {
                 throw new IllegalStateException("The word count has stopped", app.failure());
             }
