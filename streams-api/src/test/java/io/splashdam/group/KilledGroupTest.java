@@ -40,6 +40,7 @@ class KilledGroupTest {
     private int probes;
 
     @Test
+    @Tag("soak")
     void instancesComeAndGoAndNothingIsLostOrDouble() throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             run("tcp, short", splashdam.listen(0), new int[] {1, 2}, 2, 300);

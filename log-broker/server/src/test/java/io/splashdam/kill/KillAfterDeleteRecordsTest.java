@@ -58,6 +58,7 @@ class KillAfterDeleteRecordsTest {
     }
 
     @Test
+    @Tag("soak")
     void onlyDeletedRecordsAreMissingAfterThreeKills() throws Exception {
         run(3);
     }

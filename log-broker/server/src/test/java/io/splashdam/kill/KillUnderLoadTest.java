@@ -37,6 +37,7 @@ class KillUnderLoadTest {
     Path directory;
 
     @Test
+    @Tag("soak")
     void acknowledgedRecordsExistOnceAfterTwentyKills() throws Exception {
         run(20);
     }
