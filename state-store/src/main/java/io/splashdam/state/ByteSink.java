@@ -13,6 +13,8 @@ public final class ByteSink {
     /** Longer text is cheaper to copy twice than to look at character by character (ByteSinkBenchmark). */
     private static final int MAX_STEPPED_CHARACTERS = 12;
 
+    private static final int SHORT_BYTES = 2 * Long.BYTES;
+
     private byte[] bytes;
     private int size;
 
@@ -59,8 +61,19 @@ public final class ByteSink {
     }
 
     public void write(byte[] from, int at, int length) {
-        room(length);
-        System.arraycopy(from, at, bytes, size, length);
+        if (length <= SHORT_BYTES
+                && length >= 0
+                && at <= from.length - SHORT_BYTES
+                && size <= bytes.length - SHORT_BYTES) {
+            // Copying too much needs neither a call nor a branch that depends on the length.
+            long first = (long) LONG.get(from, at);
+            long second = (long) LONG.get(from, at + Long.BYTES);
+            LONG.set(bytes, size, first);
+            LONG.set(bytes, size + Long.BYTES, second);
+        } else {
+            room(length);
+            System.arraycopy(from, at, bytes, size, length);
+        }
         size += length;
     }
 

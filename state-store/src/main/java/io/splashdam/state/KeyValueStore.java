@@ -407,14 +407,16 @@ public final class KeyValueStore {
     }
 
     /**
-     * Finds the slots of many keys like {@link #slot}. This is faster if the entries do not fit into the processor's
-     * cache (StoreCountBenchmark).
+     * Loads the entries of keys that are likely to be passed to {@link #slot} next, in this order. This changes no
+     * result, but it is faster if the entries do not fit into the processor's cache (StoreCountBenchmark).
      *
      * @param bytes the array in which all keys lie
-     * @param into receives the slot of each key
+     * @param lengths a key with a negative length is left out
+     * @param to the index after that of the last key
      */
-    public void slots(byte[] bytes, int[] at, int[] lengths, int count, int[] into) {
-        cache.slots(bytes, at, lengths, count, into);
+    public void readAhead(byte[] bytes, int[] at, int[] lengths, int from, int to) {
+        cache.expect(bytes, at, lengths, from, to);
+        load();
     }
 
     /**

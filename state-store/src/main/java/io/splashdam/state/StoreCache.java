@@ -78,6 +78,11 @@ final class StoreCache {
     private int[] unknown = new int[64];
     private int unknownCount;
 
+    // The slots that are likely to be asked for next, in this order. Each is only a guess, whose key is compared.
+    private int[] expected = {};
+    private int expectedCount;
+    private int nextExpected;
+
     /** The sum of what has been read ahead. Without it, the compiler would remove these reads. */
     @SuppressWarnings("UnusedVariable")
     private int readAheadSum;
@@ -102,46 +107,47 @@ final class StoreCache {
      * #unknownSlot}.
      */
     int slot(byte[] bytes, int at, int length) {
+        int guess = nextExpected < expectedCount ? expected[nextExpected++] : slots;
+        if (guess < slots && isKey(guess, bytes, at, length)) {
+            fields[(guess << SLOT_SHIFT) + MARKS] |= RECENTLY_USED;
+            return guess;
+        }
         return slot(KeyBytes.hash(bytes, at, length), bytes, at, length);
     }
 
-    /** Implements {@link KeyValueStore#slots}. */
-    void slots(byte[] bytes, int[] at, int[] lengths, int count, int[] into) {
-        int[] candidates = new int[Math.min(count, READ_AHEAD_ENTRIES)];
-        for (int from = 0; from < count; from += READ_AHEAD_ENTRIES) {
-            int end = Math.min(count, from + READ_AHEAD_ENTRIES);
-            for (int i = from; i < end; i++) {
-                into[i] = KeyBytes.hash(bytes, at[i], lengths[i]);
-            }
-            findCandidates(into, from, end, candidates);
-            readAhead(candidates, 0, end - from);
-            for (int i = from; i < end; i++) {
-                int candidate = candidates[i - from];
-                if (candidate < slots && isKey(candidate, bytes, at[i], lengths[i])) {
-                    fields[(candidate << SLOT_SHIFT) + MARKS] |= RECENTLY_USED;
-                    into[i] = candidate;
-                } else {
-                    into[i] = slot(into[i], bytes, at[i], lengths[i]);
-                }
-            }
+    /** Implements {@link KeyValueStore#readAhead}. */
+    void expect(byte[] bytes, int[] at, int[] lengths, int from, int to) {
+        if (expected.length < to - from) {
+            expected = new int[to - from];
         }
-    }
-
-    /** Finds the first slot that has the same hash for some hashes. The result is slot 0 if there is none. */
-    private void findCandidates(int[] hashes, int from, int end, int[] into) {
-        int mask = table.length - 1;
+        int[] hashes = expected;
+        for (int i = from; i < to; i++) {
+            hashes[i - from] = lengths[i] < 0 ? 0 : KeyBytes.hash(bytes, at[i], lengths[i]);
+        }
         long sum = 0;
-        for (int i = from; i < end; i++) {
-            sum += table[hashes[i] & mask];
+        for (int i = from; i < to; i++) {
+            sum += table[hashes[i - from] & table.length - 1];
         }
         readAheadSum = (int) sum;
-        for (int i = from; i < end; i++) {
-            int probe = hashes[i] & mask;
-            while ((int) (table[probe] >>> 32) != hashes[i] && table[probe] != 0) {
-                probe = (probe + 1) & mask;
+        nextExpected = 0;
+        expectedCount = 0;
+        for (int i = from; i < to; i++) {
+            if (lengths[i] >= 0) {
+                int slot = likelySlot(hashes[i - from], bytes, at[i], lengths[i]);
+                expected[expectedCount++] = slot;
             }
-            into[i - from] = Math.max(0, (int) table[probe] - 1);
         }
+        readAhead(expected, 0, expectedCount);
+    }
+
+    /** Returns the first slot with the hash of a key, or a new one. Comparing the keys would wait for memory. */
+    private int likelySlot(int hash, byte[] bytes, int at, int length) {
+        int mask = table.length - 1;
+        int probe = hash & mask;
+        while (table[probe] != 0 && (int) (table[probe] >>> 32) != hash) {
+            probe = (probe + 1) & mask;
+        }
+        return table[probe] == 0 ? insert(probe, hash, bytes, at, length) : (int) table[probe] - 1;
     }
 
     /**

@@ -28,26 +28,30 @@ class KeyLookupTest {
     }
 
     @Test
-    void keysThatAreLookedUpTogetherGetTheSameSlotsAsOneByOne() {
-        StoreCache together = StoreCache.smallest();
-        StoreCache oneByOne = StoreCache.smallest();
+    void keysThatAreReadAheadGetTheirOwnSlotsWhicheverOfThemAreAskedFor() {
+        StoreCache cache = StoreCache.smallest();
         byte[] bytes = new byte[300];
         for (int round = 0; round < 60; round++) {
             if (round % 20 == 0) {
-                together.clear();
-                oneByOne.clear();
                 random.nextBytes(bytes);
             }
             int count = random.nextInt(700);
             int[] at = random.ints(count, 0, bytes.length - 20).toArray();
-            int[] lengths = random.ints(count, 0, 21).toArray();
-            int[] expected = new int[count];
-            Arrays.setAll(expected, i -> oneByOne.slot(bytes, at[i], lengths[i]));
+            int[] lengths = random.ints(count, -1, 21).toArray();
 
-            int[] found = new int[count];
-            together.slots(bytes, at, lengths, count, found);
+            cache.expect(bytes, at, lengths, count / 10, count);
+            if (round % 7 == 6) {
+                cache.clear();
+            }
 
-            assertThat(found).isEqualTo(expected);
+            // As behind a filter, keys are left out in every other round.
+            for (int i = count / 10; i < count; i += 1 + round % 2 * random.nextInt(3)) {
+                if (lengths[i] >= 0) {
+                    int slot = cache.slot(bytes, at[i], lengths[i]);
+                    assertThat(cache.key(slot)).isEqualTo(Arrays.copyOfRange(bytes, at[i], at[i] + lengths[i]));
+                    assertThat(slot).isEqualTo(cache.find(bytes, at[i], lengths[i]));
+                }
+            }
         }
     }
 }

@@ -112,8 +112,7 @@ final class BatchDecoder {
                 continue;
             }
             if (isFirst) {
-                keys.borrow(record.buffer().array());
-                values.borrow(record.buffer().array());
+                records.borrow(record.buffer().array());
                 isFirst = false;
             }
             int shift = record.buffer().arrayOffset();

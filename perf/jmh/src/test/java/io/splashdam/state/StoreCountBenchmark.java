@@ -68,20 +68,20 @@ public class StoreCountBenchmark extends SteadyState {
     @Benchmark
     public void inPlaceWithReadAhead() {
         nextBatch();
-        store.slots(batch, starts, lengths, ROWS, slots);
+        store.readAhead(batch, starts, lengths, 0, ROWS);
         incrementSlots();
     }
 
     @Benchmark
     public void inPlace() {
         nextBatch();
-        for (int row = 0; row < ROWS; row++) {
-            slots[row] = store.slot(batch, row * KEY_BYTES, KEY_BYTES);
-        }
         incrementSlots();
     }
 
     private void incrementSlots() {
+        for (int row = 0; row < ROWS; row++) {
+            slots[row] = store.slot(batch, row * KEY_BYTES, KEY_BYTES);
+        }
         store.load();
         for (int slot : slots) {
             LONG.set(value, 0, (long) LONG.get(store.arena(), store.valueAt(slot)) + 1);

@@ -62,8 +62,7 @@ final class RecordConverter {
         byte[] shared = arrayOf(records.get(at));
         boolean isShared = shared != null && at + 1 < records.size() && isIn(shared, records.get(at + 1));
         if (shared != null && isShared) {
-            rows.keys().borrow(shared);
-            rows.values().borrow(shared);
+            rows.borrow(shared);
         }
         long bytes = 0;
         while (at < records.size()

@@ -9,29 +9,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the keys or the values of a {@link RecordBatch}. Each is a slice of bytes, or null.
  *
- * <p>Owned by one thread. All slices lie in one array, which the column either owns ({@link #addBytes}) or borrows
- * ({@link #borrow}).
+ * <p>Owned by one thread. All slices of a batch lie in one array, which it either owns ({@link #addBytes}) or
+ * {@linkplain RecordBatch#borrow borrows}.
  */
 public final class Column {
     private static final int NULL = -1;
 
-    private final ByteSink own = new ByteSink(0);
+    private final RecordBatch batch;
     private int[] at = {};
     private int[] length = {};
     private int count;
-    private byte @Nullable [] borrowed;
 
-    Column() {}
+    Column(RecordBatch batch) {
+        this.batch = batch;
+    }
 
     void clear() {
         count = 0;
-        borrowed = null;
-        own.clear();
-    }
-
-    /** Sets the array in which the slices lie. Must be called while the column has no slices. */
-    public void borrow(byte[] bytes) {
-        borrowed = bytes;
     }
 
     /** Adds a row that is null. */
@@ -49,8 +43,9 @@ public final class Column {
         length[count++] = sliceLength;
     }
 
-    /** Adds a row and copies its bytes into the column's own array. The row is null if the length is negative. */
+    /** Adds a row and copies its bytes into the batch's own array. The row is null if the length is negative. */
     public void addBytes(byte[] from, int fromAt, int fromLength) {
+        ByteSink own = batch.own();
         addSlice(own.size(), fromLength);
         if (fromLength > 0) {
             own.write(from, fromAt, fromLength);
@@ -62,28 +57,35 @@ public final class Column {
         addBytes(serialized.bytes(), serialized.at(), serialized.length());
     }
 
-    /** Replaces the rows by those of another column. Their bytes are copied in one piece. */
-    void copyFrom(Column from) {
-        clear();
+    /** Replaces the slices by those of another column, whose bytes have been moved by {@code shift}. */
+    void copyFrom(Column from, int shift) {
         count = from.count;
         if (at.length < count) {
             at = new int[count];
             length = new int[count];
         }
         System.arraycopy(from.length, 0, length, 0, count);
-        int first = Integer.MAX_VALUE;
+        for (int row = 0; row < count; row++) {
+            at[row] = length[row] > 0 ? from.at[row] + shift : 0;
+        }
+    }
+
+    /** Returns the position of the first byte of all slices, or the largest number if they have none. */
+    int start() {
+        int start = Integer.MAX_VALUE;
+        for (int row = 0; row < count; row++) {
+            start = length[row] > 0 ? Math.min(start, at[row]) : start;
+        }
+        return start;
+    }
+
+    /** Returns the position after the last byte of all slices, or 0 if they have none. */
+    int end() {
         int end = 0;
         for (int row = 0; row < count; row++) {
-            if (length[row] > 0) {
-                first = Math.min(first, from.at[row]);
-                end = Math.max(end, from.at[row] + length[row]);
-            }
+            end = length[row] > 0 ? Math.max(end, at[row] + length[row]) : end;
         }
-        first = Math.min(first, end);
-        own.write(from.bytes(), first, end - first);
-        for (int row = 0; row < count; row++) {
-            at[row] = length[row] > 0 ? from.at[row] - first : 0;
-        }
+        return end;
     }
 
     /** Makes a reusable field refer to a row. */
@@ -98,7 +100,7 @@ public final class Column {
 
     /** Returns the array in which the slices lie. */
     public byte[] bytes() {
-        return borrowed != null ? borrowed : own.array();
+        return batch.bytes();
     }
 
     /** Returns the position of a row's slice in {@link #bytes}. */
@@ -116,22 +118,8 @@ public final class Column {
         return isNull(row) ? null : Arrays.copyOfRange(bytes(), at[row], at[row] + length[row]);
     }
 
-    int sizeBytes() {
-        return borrowed != null ? borrowed.length : own.size();
-    }
-
     /** Loads the entries of a store whose keys are the rows from {@code from} to {@code to} (exclusive). */
     void readAhead(KeyValueStore store, int from, int to) {
-        int[] starts = new int[to - from];
-        int[] lengths = new int[to - from];
-        int keys = 0;
-        for (int row = from; row < to; row++) {
-            if (length[row] >= 0) {
-                starts[keys] = at[row];
-                lengths[keys++] = length[row];
-            }
-        }
-        store.slots(bytes(), starts, lengths, keys, new int[keys]);
-        store.load();
+        store.readAhead(bytes(), at, length, from, to);
     }
 }

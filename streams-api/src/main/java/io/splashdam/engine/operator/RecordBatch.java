@@ -1,9 +1,11 @@
 package io.splashdam.engine.operator;
 
+import io.splashdam.state.ByteSink;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds serialized records in columns: those that a source has read, or those that wait in an exchange between tasks.
@@ -18,9 +20,11 @@ public final class RecordBatch {
     /** The size of a row without its key, value and headers. */
     private static final int ROW_BYTES = 32;
 
-    private final Column keys = new Column();
-    private final Column values = new Column();
+    private final ByteSink own = new ByteSink(0);
+    private final Column keys = new Column(this);
+    private final Column values = new Column(this);
     private final List<List<Header>> headers = new ArrayList<>(0);
+    private byte @Nullable [] borrowed;
     private long[] timestampsMs = {};
     private int[] origins = {};
     private long headerBytes;
@@ -30,8 +34,11 @@ public final class RecordBatch {
     public void copyFrom(RecordBatch from) {
         clear();
         count = from.count;
-        keys.copyFrom(from.keys);
-        values.copyFrom(from.values);
+        int end = Math.max(from.keys.end(), from.values.end());
+        int start = Math.min(end, Math.min(from.keys.start(), from.values.start()));
+        own.write(from.bytes(), start, end - start);
+        keys.copyFrom(from.keys, -start);
+        values.copyFrom(from.values, -start);
         if (origins.length < count) {
             timestampsMs = new long[count];
             origins = new int[count];
@@ -40,6 +47,19 @@ public final class RecordBatch {
         System.arraycopy(from.origins, 0, origins, 0, count);
         headers.addAll(from.headers);
         headerBytes = from.headerBytes;
+    }
+
+    /** Sets the array in which the slices of both columns lie. Must be called while the batch has no rows. */
+    public void borrow(byte[] bytes) {
+        borrowed = bytes;
+    }
+
+    byte[] bytes() {
+        return borrowed != null ? borrowed : own.array();
+    }
+
+    ByteSink own() {
+        return own;
     }
 
     /** Returns the number of rows. */
@@ -52,9 +72,9 @@ public final class RecordBatch {
         return count >= FULL_RECORDS;
     }
 
-    /** Returns the approximate number of bytes that the rows keep on the heap. */
+    /** Returns the approximate number of bytes that the rows keep on the heap, without borrowed ones. */
     public long sizeBytes() {
-        return (long) count * ROW_BYTES + keys.sizeBytes() + values.sizeBytes() + headerBytes;
+        return (long) count * ROW_BYTES + own.size() + headerBytes;
     }
 
     /** Returns the keys. */
@@ -84,6 +104,8 @@ public final class RecordBatch {
 
     /** Removes all rows. */
     public void clear() {
+        borrowed = null;
+        own.clear();
         keys.clear();
         values.clear();
         headers.clear();

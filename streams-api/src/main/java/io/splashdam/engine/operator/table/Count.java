@@ -16,7 +16,7 @@ import io.splashdam.state.KeyValueStore;
 public final class Count implements Operator {
 
     private final TableState state;
-    private final ByteSink counter = new ByteSink(Long.BYTES);
+    private final ByteSink counter = new ByteSink(2 * Long.BYTES);
     private final Field next = Field.reusable();
 
     private Count(TableState state) {
