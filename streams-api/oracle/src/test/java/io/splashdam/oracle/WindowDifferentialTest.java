@@ -118,6 +118,9 @@ class WindowDifferentialTest {
                                                 .<String, Long, io.splashdam.streams.processor.StateStore>with(
                                                         org.apache.kafka.common.serialization.Serdes.String(),
                                                         org.apache.kafka.common.serialization.Serdes.Long())
+                                                // The store determines the order. Kafka Streams runs in memory.
+                                                .withStoreType(
+                                                        io.splashdam.streams.kstream.Materialized.StoreType.IN_MEMORY)
                                                 .withRetention(LONG))
                                         .toStream()
                                         .to("out")),

@@ -21,6 +21,7 @@ public final class DslPrograms {
         DefaultSerdePrograms.observe(programs);
         LibraryPrograms.observe(programs);
         RetentionPrograms.observe(programs);
+        OrderPrograms.observe(programs);
         Map<String, List<String>> seen = new LinkedHashMap<>();
         programs.forEach((name, program) -> {
             try {

@@ -243,6 +243,10 @@ public final class StreamStreamJoin implements Operator {
                     firstOpenMs = Math.min(firstOpenMs, next.timestampMs());
                     isLeftOpen |= next.isLeft();
                     isRightOpen |= !next.isLeft();
+                    // Kafka Streams visits each duplicate, and the last visited record determines the next search.
+                    if (isLeftOpen && isRightOpen && next.values().size() > 1) {
+                        break;
+                    }
                 } else {
                     release(next, in);
                     released.add(next);

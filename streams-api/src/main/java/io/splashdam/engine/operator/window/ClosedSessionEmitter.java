@@ -2,6 +2,7 @@ package io.splashdam.engine.operator.window;
 
 import io.splashdam.state.SessionCursor;
 import io.splashdam.state.SessionStore;
+import io.splashdam.state.StoreType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -9,14 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards the final result of each session that has closed, ordered by end and key.
+ * Forwards the final result of each session that has closed, ordered by end. Sessions with the same end have the order
+ * of the store that Kafka Streams would use.
  *
  * <p>Owned by the task's thread.
  */
 final class ClosedSessionEmitter extends ClosedEmitter {
-    private static final Comparator<ClosedSession> ORDER = Comparator.comparingLong(ClosedSession::endMs)
+    private static final Comparator<ClosedSession> IN_MEMORY = Comparator.comparingLong(ClosedSession::endMs)
             .thenComparing(ClosedSession::key, Arrays::compareUnsigned)
             .thenComparingLong(ClosedSession::startMs);
+    private static final Comparator<ClosedSession> PERSISTENT = Comparator.comparingLong(ClosedSession::endMs)
+            .thenComparingLong(ClosedSession::startMs)
+            .thenComparing(ClosedSession::key, Arrays::compareUnsigned);
 
     private final SessionStore store;
     private final WindowedTable table;
@@ -45,7 +50,7 @@ final class ClosedSessionEmitter extends ClosedEmitter {
                 }
             }
         }
-        closed.sort(ORDER);
+        closed.sort(table.store().spec().type() == StoreType.BuiltIn.IN_MEMORY ? IN_MEMORY : PERSISTENT);
         return (origin, headers) -> {
             for (ClosedSession session : closed) {
                 table.emitFinal(session.stored(), session.value(), session.endMs(), origin, headers);
