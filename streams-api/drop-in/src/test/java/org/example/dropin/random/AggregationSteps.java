@@ -17,6 +17,7 @@ import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.KeyValueMapper;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Merger;
+import org.apache.kafka.streams.kstream.Predicate;
 import org.apache.kafka.streams.kstream.Reducer;
 import org.apache.kafka.streams.kstream.SessionWindowedKStream;
 import org.apache.kafka.streams.kstream.SessionWindows;
@@ -34,6 +35,12 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
         LONG,
         SHORT,
         SHORT_WITHOUT_CACHE
+    }
+
+    private enum Kind {
+        TIME,
+        SLIDING,
+        SESSIONS
     }
 
     Map<String, Runnable> all() {
@@ -103,7 +110,7 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
             windows = windowed.aggregate(
                     functions.initializer(), aggregator("+", !isSliding), store("windows", retention));
         }
-        addWindows(windows, isSliding);
+        addWindows(windows, isSliding ? Kind.SLIDING : Kind.TIME);
     }
 
     private void aggregate(SessionWindowedKStream<String, String> all) {
@@ -121,7 +128,7 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
             sessions = windowed.aggregate(
                     functions.initializer(), aggregator("+", true), merger(), store("sessions", retention));
         }
-        addChangesOfExpired(sessions, retention, false);
+        addChangesOfExpired(sessions, retention, Kind.SESSIONS);
     }
 
     private void cogroup() {
@@ -147,7 +154,7 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
             default ->
                 cogroup.windowedBy(sessionWindows()).aggregate(initializer, merger(), store("sessions", retention));
         };
-        addChangesOfExpired(windows, retention, isSliding);
+        addChangesOfExpired(windows, retention, Kind.values()[kind]);
     }
 
     private Retention retention(Retention... all) {
@@ -163,7 +170,7 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
         return switch (retention) {
             case LONG -> store.withRetention(Duration.ofHours(1));
             case SHORT -> store.withCachingEnabled();
-            case SHORT_WITHOUT_CACHE -> store.withCachingDisabled();
+            case SHORT_WITHOUT_CACHE -> parts.withoutCache(store);
         };
     }
 
@@ -188,20 +195,24 @@ record AggregationSteps(Parts parts, Choices choices, Functions functions) {
      * Adds a table whose windows can change after they have expired. The cache of Kafka Streams then loses their
      * deletions and old values if a commit has come in between. Splashdam forwards them.
      */
-    private void addChangesOfExpired(KTable<Windowed<String>, String> windows, Retention retention, boolean isSliding) {
+    private void addChangesOfExpired(KTable<Windowed<String>, String> windows, Retention retention, Kind kind) {
         if (retention != Retention.SHORT || !parts.hasCaches) {
-            addWindows(windows, isSliding);
+            addWindows(windows, kind);
         } else if (!parts.isOnBroker) {
             addStream(windows.toStream().filter((key, value) -> value != null));
         }
     }
 
-    private void addWindows(KTable<Windowed<String>, String> windows, boolean isSliding) {
+    private void addWindows(KTable<Windowed<String>, String> windows, Kind kind) {
         KTable<Windowed<String>, String> table = windows;
         // If a record creates the same sliding window twice, Kafka Streams reports the initial value as the old value
         // both times. A filter would show that.
-        if (!isSliding && choices.option(6, "filter")) {
-            table = table.filter(functions.predicate());
+        if (kind != Kind.SLIDING && choices.option(6, "filter")) {
+            Predicate<Windowed<String>, String> predicate = functions.predicate();
+            // Without a cache, a session that keeps its window has no old value, so a filter does not delete it if
+            // its new value fails. The order of the records determines which value stays, as OrderPrograms shows.
+            boolean isByWindow = kind == Kind.SESSIONS && !parts.isOrdered() && parts.hasUncachedStore;
+            table = table.filter((key, value) -> predicate.test(key, isByWindow ? key.toString() : value));
         }
         if (!parts.isOrdered() || parts.dependsOnCommits()) {
             parts.addSink(table);

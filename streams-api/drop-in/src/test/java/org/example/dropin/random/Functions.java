@@ -1,6 +1,7 @@
 package org.example.dropin.random;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.kafka.streams.kstream.Aggregator;
 import org.apache.kafka.streams.kstream.ForeachAction;
 import org.apache.kafka.streams.kstream.Initializer;
@@ -19,6 +20,7 @@ final class Functions {
     static final String POISON = "poison";
 
     private static final int MAX_LENGTH = 24;
+    private static final Pattern INITIAL = Pattern.compile("n?0('|k\\d+)*");
 
     private final Choices choices;
     private final Calls calls;
@@ -37,6 +39,11 @@ final class Functions {
     /** Limits the length of a result. */
     static String text(String text) {
         return text.length() <= MAX_LENGTH ? text : "#" + Integer.toHexString(text.hashCode());
+    }
+
+    /** Returns true for the initial value of an aggregate or a count, and for what mappers make of it. */
+    static boolean isInitial(String value) {
+        return INITIAL.matcher(value).matches();
     }
 
     /** Records the calls of one function. */

@@ -50,6 +50,7 @@ final class Parts {
     final boolean usesRocksDb;
     final boolean hasCaches;
     boolean hasVersions;
+    boolean hasUncachedStore;
     final List<String> inputs = new ArrayList<>();
 
     /** The inputs whose records are older than those of all other inputs. */
@@ -70,6 +71,7 @@ final class Parts {
     private final List<KTable<String, String>> tables = new ArrayList<>();
     private final List<KStream<String, String>> recordedSources = new ArrayList<>();
     private final List<KTable<String, String>> behindJoins = new ArrayList<>();
+    private final List<KTable<String, String>> behindSuppressions = new ArrayList<>();
     private final Map<Object, Defined> defined = new IdentityHashMap<>();
 
     /** How much of the result of the current step is defined. */
@@ -81,6 +83,9 @@ final class Parts {
      */
     boolean isBehindJoin;
 
+    /** True if the old values of the table of the current step may have been suppressed. */
+    boolean isBehindSuppression;
+
     Parts(Choices choices, List<String> keys, boolean isOnBroker) {
         this.choices = choices;
         this.isOnBroker = isOnBroker;
@@ -89,6 +94,7 @@ final class Parts {
         // RocksDB makes Kafka Streams many times slower.
         this.usesRocksDb = choices.option(25, "RocksDB");
         this.hasCaches = !choices.option(isOnBroker ? 2 : 3, "no cache at all");
+        this.hasUncachedStore = !hasCaches;
         this.functions = new Functions(choices, calls, keys);
     }
 
@@ -122,6 +128,7 @@ final class Parts {
             choices.note("\n" + step + ":");
             ofStep = Defined.ORDER;
             isBehindJoin = false;
+            isBehindSuppression = false;
             steps.get(step).run();
         }
         addSinks();
@@ -171,6 +178,7 @@ final class Parts {
     KTable<String, String> table(Defined least) {
         KTable<String, String> table = tableForLookups(least);
         isBehindJoin |= behindJoins.contains(table);
+        isBehindSuppression |= behindSuppressions.contains(table);
         if (defined.get(table) != Defined.ORDER) {
             limit(Defined.LAST_VALUES);
         }
@@ -258,6 +266,9 @@ final class Parts {
         add(tables, table, "table", ofTable(ofStep));
         if (isBehindJoin) {
             behindJoins.add(table);
+        }
+        if (isBehindSuppression) {
+            behindSuppressions.add(table);
         }
     }
 
@@ -359,9 +370,14 @@ final class Parts {
                 choices.oneIn(3) ? Materialized.with(null, null) : Materialized.as(storeName(kind));
         store.withKeySerde(serde());
         if (choices.option(4, "no cache")) {
-            store.withCachingDisabled();
+            withoutCache(store);
         }
         return choices.option(8, "no changelog") ? store.withLoggingDisabled() : store;
+    }
+
+    <V, S extends StateStore> Materialized<String, V, S> withoutCache(Materialized<String, V, S> store) {
+        hasUncachedStore = true;
+        return store.withCachingDisabled();
     }
 
     /** Returns a name that begins with the kind of the store. */

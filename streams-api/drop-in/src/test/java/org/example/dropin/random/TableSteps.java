@@ -1,5 +1,6 @@
 package org.example.dropin.random;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -68,8 +69,10 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
             // The order would determine the result of subtracting a value that was never added.
             return;
         }
+        KeyValueMapper<String, String, String> group = parts.isOnBroker ? withDefinedSubtractions(key) : key;
+        parts.isBehindSuppression = false;
         KGroupedTable<String, String> grouped = table.groupBy(
-                (k, v) -> KeyValue.pair(key.apply(k, v), v),
+                (k, v) -> KeyValue.pair(group.apply(k, v), v),
                 Grouped.with(choices.nameOrNull("group"), parts.serde(), parts.serde()));
         // A count is 0, not absent, if a cache has forwarded a value before it was replaced.
         boolean hasAllChanges = parts.isOrdered();
@@ -93,12 +96,33 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         } while (choices.option(4, "again"));
     }
 
+    /**
+     * Kafka Streams subtracts two kinds of old values that were never added, unless their group has no aggregate yet.
+     * The interleaving of tasks would then determine the result, as {@code OrderPrograms} shows.
+     */
+    private KeyValueMapper<String, String, String> withDefinedSubtractions(KeyValueMapper<String, String, String> key) {
+        if (parts.isBehindSuppression) {
+            // Any value may have been suppressed. Each row is its own group, whose changes come from one task.
+            return (k, v) -> key.apply(k, v) == null ? null : k;
+        }
+        if (!parts.hasUncachedStore) {
+            return key;
+        }
+        // Without a cache, the first old value of an aggregate is the initial value. It belongs to no group here.
+        return (k, v) -> {
+            String group = key.apply(k, v);
+            return Functions.isInitial(v) ? null : group;
+        };
+    }
+
     private void suppress() {
         Suppressed.BufferConfig<?> buffer = choices.option(2, "2 records")
                 ? Suppressed.BufferConfig.maxRecords(2)
                 : Suppressed.BufferConfig.unbounded();
-        Suppressed<String> how = Suppressed.untilTimeLimit(choices.ms("limit", 0, 5, 20), buffer);
+        Duration limit = choices.ms("limit", 0, 5, 20);
+        Suppressed<String> how = Suppressed.untilTimeLimit(limit, buffer);
         KTable<String, String> table = parts.table(Defined.ORDER);
+        parts.isBehindSuppression |= !limit.isZero();
         // A versioned table cannot be suppressed. The driver compares the exceptions.
         if (!parts.isOnBroker || !parts.hasVersions) {
             parts.add(table.suppress(how.withName(choices.nameOrNull("suppress"))));
