@@ -251,7 +251,10 @@ public class StreamsBuilder {
      * topic, and must not forward records.
      */
     public <K, V> StreamsBuilder addGlobalStore(
-            StoreBuilder<?> store, String topic, Consumed<K, V> consumed, ProcessorSupplier<K, V, ?, ?> supplier) {
+            StoreBuilder<?> store,
+            String topic,
+            Consumed<K, V> consumed,
+            ProcessorSupplier<K, V, Void, Void> supplier) {
         Objects.requireNonNull(store, "storeBuilder can't be null");
         Objects.requireNonNull(topic, "topic can't be null");
         Objects.requireNonNull(consumed, "consumed can't be null");

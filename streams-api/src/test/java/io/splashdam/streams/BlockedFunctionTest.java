@@ -273,11 +273,11 @@ class BlockedFunctionTest {
         }
     }
 
-    private final class Global implements Processor<String, String, Object, Object> {
+    private final class Global implements Processor<String, String, Void, Void> {
         private KeyValueStore<String, String> store;
 
         @Override
-        public void init(ProcessorContext<Object, Object> context) {
+        public void init(ProcessorContext<Void, Void> context) {
             store = context.getStateStore("global");
         }
 

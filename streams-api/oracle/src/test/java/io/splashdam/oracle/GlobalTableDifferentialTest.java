@@ -27,11 +27,11 @@ class GlobalTableDifferentialTest {
     }
 
     private static final class OurFill
-            implements io.splashdam.streams.processor.api.Processor<String, String, Object, Object> {
+            implements io.splashdam.streams.processor.api.Processor<String, String, Void, Void> {
         private io.splashdam.streams.state.KeyValueStore<String, String> store;
 
         @Override
-        public void init(io.splashdam.streams.processor.api.ProcessorContext<Object, Object> context) {
+        public void init(io.splashdam.streams.processor.api.ProcessorContext<Void, Void> context) {
             store = context.getStateStore("filled");
         }
 
