@@ -38,6 +38,9 @@ final class SinkTask extends ConnectorTask {
     private static final int RECORD_OVERHEAD_BYTES = 100;
     private static final int MAX_RECORDS = 10_000;
 
+    /** The time between two checks for new partitions. */
+    private static final long CHECK_INTERVAL_MS = 2_000;
+
     private final String group;
     private final List<String> topics;
     private final SinkConnector connector;
@@ -48,6 +51,8 @@ final class SinkTask extends ConnectorTask {
     private @Nullable OutputTransaction transaction;
     private @Nullable Sink sink;
     private volatile @Nullable RecordSource recordSource;
+    private List<TopicPartition> partitions = List.of();
+    private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
 
@@ -94,7 +99,8 @@ final class SinkTask extends ConnectorTask {
         OutputTransaction opened = logClient.transaction(group, "sink", ProcessingGuarantee.EXACTLY_ONCE);
         transaction = opened;
         opened.open();
-        List<TopicPartition> partitions = partitions();
+        partitions = partitions();
+        nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
         Map<TopicPartition, Long> committed = logClient.committedOffsets(group);
         Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed));
         sink = openedSink;
@@ -122,7 +128,7 @@ final class SinkTask extends ConnectorTask {
     }
 
     private List<TopicPartition> partitions() {
-        List<TopicPartition> partitions = new ArrayList<>();
+        List<TopicPartition> all = new ArrayList<>();
         for (String topic : topics) {
             int count = logClient.partitionCount(topic);
             if (count < 0) {
@@ -130,10 +136,10 @@ final class SinkTask extends ConnectorTask {
                         + " reads, does not exist; create it before the connector starts");
             }
             for (int i = 0; i < count; i++) {
-                partitions.add(new TopicPartition(topic, i));
+                all.add(new TopicPartition(topic, i));
             }
         }
-        return partitions;
+        return all;
     }
 
     @Override
@@ -153,8 +159,20 @@ final class SinkTask extends ConnectorTask {
         if (!nextOffsets.isEmpty() && shouldRun() && isDue()) {
             flush();
         }
+        if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
+            openAgainIfGrown();
+        }
         // The poll has already waited, so the caller need not.
         return true;
+    }
+
+    /** A sink gets its partitions when it is opened. Must be called while no records are pending. */
+    private void openAgainIfGrown() throws IOException {
+        nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
+        if (topics.stream().mapToInt(logClient::partitionCount).sum() > partitions.size()) {
+            release();
+            open();
+        }
     }
 
     private boolean isDue() {

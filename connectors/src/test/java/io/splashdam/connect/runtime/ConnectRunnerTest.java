@@ -28,7 +28,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +106,27 @@ class ConnectRunnerTest {
             assertThat(lines(output)).isEqualTo(expected);
         }
         logClient.close();
+    }
+
+    @Test
+    void aSinkReadsPartitionsThatAreAddedToItsTopic() throws Exception {
+        Path output = temp.resolve("output");
+        splashdam.client().createTopic("lines", 1, Map.of());
+        Map<String, Object> clients = Map.of("bootstrap.servers", splashdam.listen(0));
+        try (ConnectRunner runner = new ConnectRunner("copy", Embedded.on(splashdam));
+                Admin admin = Admin.create(clients);
+                var producer = new KafkaProducer<>(clients, new StringSerializer(), new StringSerializer())) {
+            runner.sink("out", List.of("lines"), FileSink.into(output), settings());
+            awaitState(runner, "out", ConnectorState.RUNNING);
+            producer.send(new ProducerRecord<>("lines", 0, null, "old"));
+
+            admin.createPartitions(Map.of("lines", NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+            producer.send(new ProducerRecord<>("lines", 1, null, "new"));
+
+            await().atMost(SOON).untilAsserted(() -> assertThat(lines(output)).containsExactlyInAnyOrder("old", "new"));
+        }
     }
 
     @Test
