@@ -7,6 +7,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
@@ -15,6 +16,7 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +144,31 @@ class AsyncAppTest {
     void oneAtATimeIsOneAtATime() throws Exception {
         assertThat(run(1, Async.unordered().withMaxInFlight(1), 300)).isEqualTo(expected(300));
         assertThat(mostInFlight.get()).isEqualTo(1);
+    }
+
+    @Test
+    void delayedRecordsStayInTheirStoreWhileTheCallsAreAtTheirLimit() throws Exception {
+        AtomicInteger released = new AtomicInteger();
+        AtomicInteger mostReleased = new AtomicInteger();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(STRING, STRING))
+                .delayUntil((key, value) -> Instant.now().plusMillis(100), Held.with(STRING, STRING))
+                .peek((key, value) -> mostReleased.accumulateAndGet(released.incrementAndGet(), Math::max))
+                .mapAsync((key, value, call) -> ask(key), Async.unordered().withMaxInFlight(4))
+                .peek((key, value) -> released.decrementAndGet())
+                .to("out", Produced.with(STRING, STRING));
+        try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
+                StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+            Lines lines = new Lines(splashdam.client());
+            lines.writeKeys("in", 300);
+
+            app.start();
+
+            Rig.eventually(() -> assertThat(lines.values("out")).hasSize(300));
+        }
+        assertThat(mostInFlight).hasValueLessThanOrEqualTo(4);
+        // Four more may wait for a call, and each round of the thread releases at least one.
+        assertThat(mostReleased).hasValueLessThan(50);
     }
 
     @Test
