@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -45,6 +46,7 @@ public final class Embedded implements LogClient {
             "((main\\.|restore\\.|global\\.)?consumer\\.|producer\\.)?(interceptor\\.classes|partitioner\\.class)");
 
     private final LocalClient client;
+    private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
 
     private Embedded(LocalClient client) {
 
@@ -120,7 +122,17 @@ public final class Embedded implements LogClient {
     @Override
     public String topicId(String topic) {
         TopicImage image = client.cluster().topic(topic);
-        return image == null ? "" : image.id().toString();
+        if (image == null) {
+            return "";
+        }
+        firstTopicIds.putIfAbsent(topic, image.id().toString());
+        return image.id().toString();
+    }
+
+    @Override
+    public boolean isCreatedAgain(String topic) {
+        String id = topicId(topic);
+        return !id.equals(firstTopicIds.getOrDefault(topic, id));
     }
 
     @Override

@@ -50,8 +50,8 @@ final class EmbeddedSource implements RecordSource {
     private static final class Input {
         final TopicPartition partition;
         final BatchDecoder decoder;
-        UUID topicId;
-        LocalReader reader;
+        final UUID topicId;
+        final LocalReader reader;
         boolean isDeleted;
 
         Input(TopicPartition partition, UUID topicId, LocalReader reader) {
@@ -100,7 +100,7 @@ final class EmbeddedSource implements RecordSource {
         return batch;
     }
 
-    /** Stops reading topics that have been deleted, and continues with those that have been created again. */
+    /** Stops reading topics that have been deleted, and reports those that have been created again. */
     // Each change of the metadata creates a new image.
     @SuppressWarnings("ReferenceEquality")
     private void followTopics() {
@@ -112,23 +112,14 @@ final class EmbeddedSource implements RecordSource {
         readers.clear();
         for (Input input : inputs) {
             TopicImage topic = latest.topic(input.partition.topic());
-            input.isDeleted = topic == null || input.partition.partition() >= topic.partitions();
-            if (topic != null && !input.isDeleted) {
-                if (!topic.id().equals(input.topicId)) {
-                    reopen(input, topic);
-                }
+            input.isDeleted = topic == null || !topic.id().equals(input.topicId);
+            if (!input.isDeleted) {
                 readers.add(input.reader);
+            } else if (topic != null) {
+                outOfRange.onCreatedAgain(topic.name());
             }
         }
         first = readers.isEmpty() ? null : readers.get(0);
-    }
-
-    private void reopen(Input input, TopicImage topic) {
-        input.reader.close();
-        input.reader = client.reader(topic.name(), input.partition.partition(), input.reader.position());
-        input.reader.setPaused(paused.contains(input.partition));
-        input.topicId = topic.id();
-        reset(input);
     }
 
     private void reset(Input input) {

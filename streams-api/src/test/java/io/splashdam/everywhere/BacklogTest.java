@@ -19,12 +19,16 @@ import io.splashdam.streams.kstream.ForeachAction;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.KeyValueStore;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -306,6 +310,74 @@ class BacklogTest {
         run(Place.TCP);
 
         assertThat(seen).hasSize(keys).doesNotHaveDuplicates();
+    }
+
+    /** The only instance cannot start again, because it would fence an instance that has replaced it meanwhile. */
+    @Test
+    void onlyInstanceNamesTheTimeoutThatARecordHasExceeded() throws Exception {
+        write("in", 1, 1, i -> new Input("k", "v", 1));
+        splashdam.client().createTopicIfAbsent("out", 1, Map.of());
+        settings.put("producer.transaction.timeout.ms", "100");
+        settings.put("commit.interval.ms", "50");
+        settings.put("linger.ms", "0");
+        KStream<String, String> in = builder.stream("in");
+        in.to("out");
+        in.foreach((key, value) ->
+                await().atMost(TIMEOUT).until(() -> splashdam.client().endOffset("out", 0) > 0));
+
+        try (StreamsApp app = start(Place.TCP_WITH_LOCAL_EXCHANGE)) {
+            await().atMost(TIMEOUT).until(() -> app.failure() != null);
+            assertThat(app.failure())
+                    .hasMessageContaining("longer than transaction.timeout.ms (100 ms)")
+                    .hasMessageContaining("Increase producer.transaction.timeout.ms, or use exchange=topic");
+        }
+    }
+
+    /** Kafka Streams has deleted the two sessions when the aggregator throws, and loses them. */
+    @Test
+    void sessionsSurviveASkippedRecordThatWouldHaveMergedThem() throws Exception {
+        List<Input> inputs = List.of(
+                new Input("k", "a", 10), new Input("k", "b", 20), new Input("k", "bad", 15), new Input("k", "c", 15));
+        write("in", 1, inputs.size(), inputs::get);
+        settings.put("processing.exception.handler", "continue");
+        builder.<String, String>stream("in")
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMillis(5), Duration.ofSeconds(1)))
+                .aggregate(
+                        () -> "",
+                        (key, value, all) -> {
+                            if (value.equals("bad")) {
+                                throw new IllegalArgumentException(value);
+                            }
+                            return all + value;
+                        },
+                        (key, one, other) -> one + other)
+                .toStream()
+                .foreach((session, all) -> seen.add(String.valueOf(all)));
+
+        run(Place.EMBEDDED);
+
+        assertThat(List.copyOf(seen)).endsWith("abc");
+    }
+
+    @Test
+    void warningAboutDroppedRecordsNamesTheOperators() throws Exception {
+        write("in", 1, 3, i -> new Input("k", "v", i == 0 ? 5_000 : 1));
+        builder.<String, String>stream("in")
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
+                .count(Named.as("per-second"));
+        PrintStream err = System.err;
+        ByteArrayOutputStream logged = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
+
+        try (StreamsApp app = start(Place.EMBEDDED)) {
+            await().untilAsserted(() ->
+                    assertThat(logged.toString(StandardCharsets.UTF_8)).contains("{per-second="));
+            assertThat(app.failure()).isNull();
+        } finally {
+            System.setErr(err);
+        }
     }
 
     private static void takeMs(long durationMs) {

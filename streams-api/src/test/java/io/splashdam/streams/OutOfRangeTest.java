@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,49 @@ class OutOfRangeTest {
         rig.lines.writeKeys("in", 10);
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(110));
+    }
+
+    /** A function blocks meanwhile, so the next commit has an offset of the old topic, which the new one contains. */
+    @ParameterizedTest
+    @CsvSource({
+        "EMBEDDED, exactly_once_v2, true",
+        "STANDALONE, at_least_once, true",
+        "STANDALONE, at_least_once, false",
+        "MEMBER, exactly_once_v2, false"
+    })
+    void anOffsetOfTheOldTopicSkipsNoRecordOfTheNewOne(Mode mode, String guarantee, boolean isClosed) throws Exception {
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        Consumer<StreamsBuilder> topology = builder -> builder.stream("in")
+                .peek((key, value) -> {
+                    if (value.equals("block")) {
+                        blocked.complete(null);
+                        released.join();
+                    }
+                })
+                .filter((key, value) -> key.equals("new"))
+                .to("out");
+        rig.lines.writeKeys("in", 2);
+        StreamsApp app = rig.start(mode, topology, "processing.guarantee", guarantee);
+        Rig.catchUp(app);
+        rig.lines.writeByKey("in", "old", "block");
+        blocked.get(Rig.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+
+        rig.client.deleteTopic("in");
+        rig.create("in");
+        List<String> values = List.of("a", "b", "c", "d", "e");
+        values.forEach(value -> rig.lines.writeByKey("in", "new", value));
+        if (isClosed) {
+            app.close(Duration.ZERO);
+        }
+        released.complete(null);
+        if (isClosed) {
+            app.close();
+            rig.start(mode, topology, "processing.guarantee", guarantee);
+        }
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).contains("e"));
+        assertThat(rig.lines.values("out")).isEqualTo(values);
     }
 
     /** The log has the offsets 2 and 3, of which only the latter is recent. */

@@ -37,6 +37,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
     private final TaskId taskId;
     private final Output output;
     private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final @Nullable OperatorFailureHandler taskHandler;
     private final HeldRecords held;
     private final RetryPolicy plan;
@@ -61,6 +62,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
         this.taskId = TaskId.parse(context.taskId());
         this.output = context.output();
         this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.taskHandler = context.failureHandler();
         this.held = new HeldRecords(context, store, keySerde, valueSerde, this::tryAgain);
         this.plan = plan;
@@ -115,7 +117,7 @@ public final class Retrying implements Operator, OperatorFailureHandler {
                 in.timestampMs(),
                 null,
                 null);
-        taskProgress.recordDropped();
+        countDropped.run();
         output.forwardToExcluded(
                 in.withHeaders(List.of(DeadLetter.headers(place, cause).toArray())));
     }

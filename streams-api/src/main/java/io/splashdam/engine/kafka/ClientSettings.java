@@ -265,8 +265,12 @@ record ClientSettings(
 
     /** Returns {@code transaction.timeout.ms} of a group member's producer. */
     long transactionTimeoutMs() {
+        return transactionTimeoutMs(TRANSACTION_TIMEOUT_MS);
+    }
+
+    long transactionTimeoutMs(long defaultMs) {
         String key = ProducerConfig.TRANSACTION_TIMEOUT_CONFIG;
-        return NumericSetting.number(key, given("producer.").get(key), TRANSACTION_TIMEOUT_MS);
+        return NumericSetting.number(key, given("producer.").get(key), defaultMs);
     }
 
     /**

@@ -54,8 +54,7 @@ final class KafkaFailure {
                     || cause instanceof FencedInstanceIdException) {
                 return new LogAccessFailure(
                         "Another instance has taken over transactional.id " + transactionalId
-                                + ", or a commit took longer than transaction.timeout.ms. With exchange=local an"
-                                + " application can have only one instance:"
+                                + ". With exchange=local an application can have only one instance:"
                                 + " stop the other, or give this one another application.id",
                         failure);
             }
@@ -77,9 +76,7 @@ final class KafkaFailure {
      */
     static RuntimeException ofMember(ClientSettings settings, String transactionalId, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ProducerFencedException
-                    || cause instanceof InvalidProducerEpochException
-                    || cause instanceof InvalidTxnStateException
+            if (isFenced(cause)
                     || cause instanceof CommitFailedException
                     || cause instanceof IllegalGenerationException
                     || cause instanceof UnknownMemberIdException) {
@@ -93,6 +90,19 @@ final class KafkaFailure {
             }
         }
         return ofWrite(settings, transactionalId, failure);
+    }
+
+    /** Returns true if the coordinator has aborted the transaction, after its timeout or for another producer. */
+    static boolean isFenced(@Nullable Throwable failure) {
+        return failure instanceof ProducerFencedException
+                || failure instanceof InvalidProducerEpochException
+                || failure instanceof InvalidTxnStateException
+                || (failure != null && isFenced(failure.getCause()));
+    }
+
+    /** Returns the exception for a transaction whose offsets the producer would send with an outdated topic id. */
+    static CommitFailure createdAgain(String topic) {
+        return new CommitFailure("topic " + topic + " has been deleted and created again", null);
     }
 
     private static LogAccessFailure fencedMember(Throwable cause) {

@@ -1,11 +1,11 @@
 package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.runtime.CommitFailure;
 import io.splashdam.engine.runtime.OutOfRangePolicy;
 import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.engine.runtime.TopicIds;
 import io.splashdam.streams.errors.StreamsException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -29,6 +29,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
@@ -64,7 +65,12 @@ class KafkaSource implements RecordSource {
     private final Map<org.apache.kafka.common.TopicPartition, Long> positions = new HashMap<>();
 
     /** The ids that the topics had when they were first assigned. */
-    private final Map<String, String> topicIds = new HashMap<>();
+    private final TopicIds topicIds;
+
+    /** The consumer's metadata of each topic when its id was last checked. */
+    private final Map<String, List<PartitionInfo>> checkedMetadata = new HashMap<>();
+
+    private final Set<String> createdAgain = new HashSet<>();
 
     private final ClusterTimeout clusterTimeout;
     private final ConsumerRole role;
@@ -85,6 +91,7 @@ class KafkaSource implements RecordSource {
             ProcessingGuarantee guarantee,
             InstantSource clock) {
         this.cluster = cluster;
+        this.topicIds = new TopicIds(cluster);
         this.settings = settings;
         this.role = role;
         this.guarantee = guarantee;
@@ -102,7 +109,7 @@ class KafkaSource implements RecordSource {
 
     @Override
     public void assign(TopicPartition partition, long offset) {
-        topicIds.computeIfAbsent(partition.topic(), cluster::topicId);
+        topicIds.remember(partition.topic());
         assigned.put(KafkaOffsets.toKafka(partition), partition);
         toSeek.put(KafkaOffsets.toKafka(partition), offset);
         positions.put(KafkaOffsets.toKafka(partition), offset);
@@ -194,6 +201,7 @@ class KafkaSource implements RecordSource {
     private void fetch(long timeoutMs) {
         try {
             ConsumerRecords<Object, Object> polled = pollConsumer(timeoutMs);
+            topicIds.topics().forEach(this::checkIdIfUpdated);
             if (isIntercepted || !ClientVersion.IS_CURRENT) {
                 addIntercepted(polled);
             } else {
@@ -239,12 +247,38 @@ class KafkaSource implements RecordSource {
         }
     }
 
+    /**
+     * The consumer does not report topic ids, and keeps its position in a topic that has been created again. It fetches
+     * by id, however, so it must update its metadata first. Each update replaces the lists of partitions.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private void checkIdIfUpdated(String topic) {
+        try {
+            List<PartitionInfo> metadata = consumer().partitionsFor(topic, Duration.ZERO);
+            if (!metadata.isEmpty() && checkedMetadata.put(topic, metadata) != metadata) {
+                checkId(topic);
+            }
+        } catch (TimeoutException | WakeupException e) {
+            log.trace("The consumer does not know topic {}, so it has fetched nothing", topic);
+        }
+    }
+
+    private void checkId(String topic) {
+        if (!createdAgain.contains(topic) && topicIds.isCreatedAgain(topic)) {
+            createdAgain.add(topic);
+            outOfRange.onCreatedAgain(topic);
+            if (guarantee == ProcessingGuarantee.EXACTLY_ONCE) {
+                throw KafkaFailure.createdAgain(topic);
+            }
+        }
+    }
+
     private void add(
             org.apache.kafka.common.TopicPartition partition,
             List<ConsumerRecord<Object, Object>> records,
             long endPosition) {
         // The partition may have been revoked.
-        if (assigned.containsKey(partition)) {
+        if (assigned.containsKey(partition) && !createdAgain.contains(partition.topic())) {
             fetched.add(new FetchedRecords(partition, records, endPosition));
             positions.put(partition, endPosition);
         }
@@ -358,19 +392,17 @@ class KafkaSource implements RecordSource {
     /** Moves a position that is out of range to where the policy says. */
     private void reset(
             org.apache.kafka.common.TopicPartition partition, long position, OffsetOutOfRangeException cause) {
-        boolean isSameTopic = cluster.topicId(partition.topic()).equals(topicIds.get(partition.topic()));
-        // To the consumer, a topic that has been created again can look like a truncated one.
-        OffsetAndMetadata divergent = cause instanceof LogTruncationException truncation && isSameTopic
+        checkId(partition.topic());
+        if (createdAgain.contains(partition.topic())) {
+            return;
+        }
+        OffsetAndMetadata divergent = cause instanceof LogTruncationException truncation
                 ? truncation.divergentOffsets().get(partition)
                 : null;
         long next = outOfRange.continueAt(
                 KafkaOffsets.fromKafka(partition),
                 position,
                 divergent == null ? OptionalLong.empty() : OptionalLong.of(divergent.offset()));
-        if (!isSameTopic && guarantee == ProcessingGuarantee.EXACTLY_ONCE) {
-            // The producer of kafka-clients 4.4 would send offsets with the old topic id until max.block.ms has passed.
-            throw new CommitFailure("topic " + partition.topic() + " has been deleted and created again", cause);
-        }
         log.warn("{}: offset {} is out of range. Reading continues at {}", partition, position, next);
         consumer().seek(partition, next);
         add(partition, List.of(), next);

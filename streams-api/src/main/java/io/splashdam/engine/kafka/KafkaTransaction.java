@@ -2,15 +2,22 @@ package io.splashdam.engine.kafka;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.CommitFailure;
+import io.splashdam.engine.runtime.LogAccessFailure;
 import io.splashdam.engine.runtime.OutputTransaction;
+import io.splashdam.engine.runtime.TopicIds;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +39,10 @@ import org.slf4j.LoggerFactory;
 final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private static final Logger log = LoggerFactory.getLogger(KafkaTransaction.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+    private static final long SLOW_CALL_MS = 500;
+
+    /** The producer's own default of {@code transaction.timeout.ms}. */
+    private static final long PRODUCER_TIMEOUT_MS = 60_000;
 
     private final KafkaCluster cluster;
     private final ClientSettings settings;
@@ -41,6 +52,9 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private final Supplier<Producer<byte[], byte[]>> producerFactory;
     private final Supplier<ConsumerGroupMetadata> member;
     private final SentRecords sent;
+    private final long timeoutMs;
+    private final TopicIds topicIds;
+    private final ExecutorService offsetSender;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
     private @Nullable Producer<byte[], byte[]> producer;
@@ -94,6 +108,11 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         if (cluster.slowTransactionalIds().contains(transactionalId)) {
             sent.hold();
         }
+        this.topicIds = new TopicIds(cluster);
+        this.offsetSender = Executors.newSingleThreadExecutor(work -> new Thread(work, transactionalId + "-offsets"));
+        this.timeoutMs = owner == Owner.MEMBER
+                ? settings.transactionTimeoutMs()
+                : settings.transactionTimeoutMs(PRODUCER_TIMEOUT_MS);
         this.owner = owner;
         this.producerFactory = producerFactory;
         this.member = member;
@@ -149,7 +168,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
                 throw convert(e);
             }
             hasBegun = true;
-            timeoutNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.transactionTimeoutMs());
+            timeoutNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         }
     }
 
@@ -158,20 +177,32 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         if (!isCommitting) {
             holdIfTimedOut();
         }
-        return owner != Owner.STANDALONE
-                ? KafkaFailure.ofMember(settings, transactionalId, failure)
-                : KafkaFailure.ofWrite(settings, transactionalId, failure);
+        if (owner != Owner.STANDALONE) {
+            return KafkaFailure.ofMember(settings, transactionalId, failure);
+        }
+        if (hasTimedOut() && KafkaFailure.isFenced(failure)) {
+            // A new producer would fence an instance that has taken over meanwhile.
+            return new LogAccessFailure(
+                    "A transaction of " + transactionalId + " was aborted after it had taken longer than"
+                            + " transaction.timeout.ms (" + timeoutMs + " ms). Increase"
+                            + " producer.transaction.timeout.ms, or use exchange=topic, which continues in this case",
+                    failure);
+        }
+        return KafkaFailure.ofWrite(settings, transactionalId, failure);
+    }
+
+    private boolean hasTimedOut() {
+        return hasBegun && System.nanoTime() - timeoutNs > 0;
     }
 
     private void holdIfTimedOut() {
-        if (owner == Owner.MEMBER
-                && hasBegun
-                && System.nanoTime() - timeoutNs > 0
+        if (owner != Owner.STANDALONE
+                && hasTimedOut()
                 && cluster.slowTransactionalIds().add(transactionalId)) {
             log.warn(
                     "Processing has taken longer than transaction.timeout.ms ({} ms). From now on, {} keeps its"
                             + " records in memory until it commits. Increase the timeout to avoid this",
-                    settings.transactionTimeoutMs(),
+                    timeoutMs,
                     transactionalId);
         }
     }
@@ -217,7 +248,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
                 // after a call that has waited for its sender thread, such as this one or the one below.
                 open.flush();
             } else {
-                open.sendOffsetsToTransaction(KafkaOffsets.of(offsets, metadata), member.get());
+                sendOffsets(open);
             }
             open.commitTransaction();
         } catch (KafkaException e) {
@@ -228,6 +259,40 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         Map<TopicPartition, Long> ends = sent.ends();
         clear();
         return ends;
+    }
+
+    /**
+     * The producer of kafka-clients 4.4 repeats the request with the old id of a topic that has been created again,
+     * until {@code max.block.ms} has passed. The call therefore runs on another thread. If it is slow, this one checks
+     * the ids of the topics.
+     */
+    private void sendOffsets(Producer<byte[], byte[]> open) {
+        offsets.keySet().forEach(partition -> topicIds.remember(partition.topic()));
+        var next = KafkaOffsets.of(offsets, metadata);
+        ConsumerGroupMetadata group = member.get();
+        Future<?> call = offsetSender.submit(() -> open.sendOffsetsToTransaction(next, group));
+        while (!hasEnded(call)) {
+            for (String topic : topicIds.topics()) {
+                if (topicIds.isCreatedAgain(topic)) {
+                    // An abort would wait behind the request.
+                    open.close(Duration.ZERO);
+                    throw KafkaFailure.createdAgain(topic);
+                }
+            }
+        }
+    }
+
+    private static boolean hasEnded(Future<?> call) {
+        try {
+            call.get(SLOW_CALL_MS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (java.util.concurrent.TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
     }
 
     private void clear() {
@@ -286,6 +351,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     public void close() {
         Producer<byte[], byte[]> open = producer;
         producer = null;
+        offsetSender.shutdownNow();
         if (open != null) {
             open.close(CLOSE_TIMEOUT);
         }

@@ -3,11 +3,11 @@ package io.splashdam.engine.operator;
 /** Drops records without a key, because they cannot be grouped. Does not deserialize any record. */
 public final class DropNullKeys implements StatelessOperator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
 
     private DropNullKeys(OperatorContext context) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
     }
 
     /** Returns a factory for the operator. */
@@ -18,7 +18,7 @@ public final class DropNullKeys implements StatelessOperator {
     @Override
     public void process(Row in) {
         if (in.key().isNull()) {
-            taskProgress.recordDropped();
+            countDropped.run();
         } else {
             output.forward(in);
         }

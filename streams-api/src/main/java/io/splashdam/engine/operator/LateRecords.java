@@ -33,7 +33,7 @@ public final class LateRecords {
      */
     public static final String CLOSED_UP_TO = "splashdam.late.closed.up.to";
 
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final Output output;
     private final boolean isForwarded;
     private long startMs;
@@ -41,7 +41,7 @@ public final class LateRecords {
     private boolean isMissed;
 
     private LateRecords(OperatorContext context, boolean isForwarded) {
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.output = context.output();
         this.isForwarded = isForwarded;
         if (isForwarded) {
@@ -61,7 +61,7 @@ public final class LateRecords {
 
     /** Notes that the current record arrived too late for a window. */
     public void addMissedWindow(long windowStartMs, long windowEndMs) {
-        taskProgress.recordDropped();
+        countDropped.run();
         isMissed = true;
         startMs = windowStartMs;
         endMs = windowEndMs;

@@ -65,6 +65,11 @@ public interface OperatorContext {
     /** Returns the task's stream time and the position of the current record. */
     TaskProgress progress();
 
+    /** Returns the action that counts a record which this operator has dropped. */
+    default Runnable dropCounter() {
+        return progress().dropCounter(name());
+    }
+
     /** Returns the scheduled punctuations of the task. */
     Punctuations punctuations();
 

@@ -1,6 +1,7 @@
 package io.splashdam.engine.operator;
 
 import io.splashdam.engine.time.CombinedWatermark;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ public final class TaskProgress {
 
     private final @Nullable CombinedWatermark watermarks;
     private final Map<String, Long> emittedMs = new TreeMap<>();
+    private final Map<String, long[]> droppedByNode = new HashMap<>();
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
     private long wallClockMs;
@@ -107,12 +109,25 @@ public final class TaskProgress {
     }
 
     /**
-     * Counts a record that was dropped because its window was closed, or because it lacked a key or value that the
-     * operator needs.
+     * Returns the action that counts a record which a node has dropped: its window was closed, it lacked a key or value
+     * that the operator needs, or an exception handler has skipped it.
      */
-    public void recordDropped() {
-        // Only one thread at a time writes the field, so the increment need not be atomic.
-        droppedCount = droppedCount + 1;
+    public Runnable dropCounter(String node) {
+        long[] ofNode = droppedByNode.computeIfAbsent(node, any -> new long[1]);
+        return () -> {
+            // Only one thread at a time writes the counts, so the increments need not be atomic.
+            ofNode[0]++;
+            droppedCount = droppedCount + 1;
+        };
+    }
+
+    /** Adds the numbers of dropped records to those of their nodes. */
+    public void addDroppedTo(Map<String, Long> byNode) {
+        droppedByNode.forEach((node, count) -> {
+            if (count[0] > 0) {
+                byNode.merge(node, count[0], Long::sum);
+            }
+        });
     }
 
     /**

@@ -208,7 +208,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
             long windowSizeMs = context.storeWindowSizeMs(name);
             return shared != null
                     ? StoreViews.ofShared(shared, keys, values, windowSizeMs)
-                    : StoreViews.of(store(name), keys, values, windowSizeMs, taskProgress::recordDropped);
+                    : StoreViews.of(store(name), keys, values, windowSizeMs, context.dropCounter());
         });
     }
 

@@ -7,7 +7,6 @@ import io.splashdam.state.StateStores;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ final class CommitCycle {
 
     private final OutputTransaction transaction;
     private final UnaryOperator<String> changelogTopic;
-    private final Function<Set<TopicPartition>, Map<TopicPartition, String>> metadata;
+    private final Function<Map<TopicPartition, Long>, Map<TopicPartition, String>> metadata;
     private List<Task> tasks = List.of();
     private Runnable drainLocalPartitions = () -> {};
     private int flushStages;
@@ -45,7 +44,7 @@ final class CommitCycle {
     CommitCycle(
             OutputTransaction transaction,
             UnaryOperator<String> changelogTopic,
-            Function<Set<TopicPartition>, Map<TopicPartition, String>> metadata) {
+            Function<Map<TopicPartition, Long>, Map<TopicPartition, String>> metadata) {
         this.metadata = metadata;
         this.transaction = transaction;
         this.changelogTopic = changelogTopic;
@@ -111,7 +110,7 @@ final class CommitCycle {
         } else {
             transaction.unchangedOffsets(nextOffsets);
         }
-        Map<TopicPartition, String> ofOffsets = metadata.apply(nextOffsets.keySet());
+        Map<TopicPartition, String> ofOffsets = metadata.apply(nextOffsets);
         if (!ofOffsets.isEmpty()) {
             transaction.offsetMetadata(ofOffsets);
         }

@@ -16,8 +16,8 @@ import java.util.TreeMap;
  * <p>Owned by the stream thread.
  */
 final class DownstreamTimes {
-    /** Marks the times of tasks among those of stores, whose names cannot contain it. */
-    private static final String PREFIX = "@";
+    /** Marks the entries that are not the times of stores, whose names cannot contain it. */
+    static final String PREFIX = "@";
 
     /** More would not fit into the default of {@code offset.metadata.max.bytes}. */
     private static final int MAX_TASKS_PER_OFFSET = 100;

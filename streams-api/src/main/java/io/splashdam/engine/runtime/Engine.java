@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,6 +47,7 @@ public final class Engine implements AutoCloseable {
     private final CommitCycle commitCycle;
     private volatile long unflushedChanges;
     private boolean hasCommitted;
+    private boolean isOutdated;
     /**
      * The next offsets of a group member's partitions. Every commit of a member contains at least these, so that the
      * group coordinator can reject the commit of a former member.
@@ -362,7 +364,12 @@ public final class Engine implements AutoCloseable {
      */
     void attach(RecordSource source, WorkLimit cacheLimit) {
         taskRunner.attach(source, cacheLimit);
-        source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs));
+        source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs, () -> isOutdated = true));
+    }
+
+    /** Returns true if a source topic has been created again, so that a new engine has to continue after a commit. */
+    boolean isOutdated() {
+        return isOutdated;
     }
 
     /**
@@ -532,6 +539,13 @@ public final class Engine implements AutoCloseable {
      */
     public Map<TaskId, Long> droppedCounts() {
         return running.values().stream().collect(Collectors.toMap(Task::id, Task::droppedCount));
+    }
+
+    /** Returns the number of dropped records for each node that has dropped any. */
+    Map<String, Long> droppedByNode() {
+        Map<String, Long> byNode = new TreeMap<>();
+        running.values().forEach(task -> task.addDroppedTo(byNode));
+        return byNode;
     }
 
     /** Returns the sum of {@link #droppedCounts}. */

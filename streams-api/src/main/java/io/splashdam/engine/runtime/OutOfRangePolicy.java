@@ -14,6 +14,11 @@ public interface OutOfRangePolicy {
      */
     long continueAt(TopicPartition partition, long position, OptionalLong truncatedAt);
 
+    /** Called when a topic has been deleted and created again. The source returns no more records of that name. */
+    default void onCreatedAgain(String topic) {
+        throw new LogAccessFailure("Topic " + topic + " has been deleted and created again; restart its reader", null);
+    }
+
     /**
      * Returns the policy of readers without {@code auto.offset.reset}. It passes over deleted records, and fails if the
      * records that have been read belong to an earlier topic with the same name.

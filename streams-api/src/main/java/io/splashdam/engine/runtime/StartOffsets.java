@@ -1,23 +1,31 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
+import io.splashdam.engine.task.CommitMetadata;
 import io.splashdam.engine.task.Task;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.engine.topology.ProcessorTopology;
 import io.splashdam.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Determines the offsets from which partitions are read: the committed ones, or those of the offset reset policy. May
  * be used by any thread.
  */
 final class StartOffsets {
+    private static final Logger log = LoggerFactory.getLogger(StartOffsets.class);
+
     private final ProcessorTopology topology;
     private final EngineConfig config;
     private final LogClient logClient;
@@ -30,9 +38,19 @@ final class StartOffsets {
 
     Map<TopicPartition, Long> of(
             Collection<TopicPartition> partitions, Map<TopicPartition, Long> committed, long nowMs) {
+        Map<TopicPartition, Long> valid = new HashMap<>(committed);
+        valid.keySet().retainAll(new HashSet<>(partitions));
+        TopicStamps stamps = new TopicStamps(logClient);
+        logClient.committedMetadata(config.applicationId(), valid.keySet()).forEach((partition, metadata) -> {
+            if (stamps.isOfEarlierTopic(
+                    partition, valid.getOrDefault(partition, 0L), CommitMetadata.decode(metadata))) {
+                log.warn(
+                        "{}: offset {} belongs to an earlier topic with this name", partition, valid.remove(partition));
+            }
+        });
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
-            offsets.put(partition, of(partition, committed.get(partition), nowMs));
+            offsets.put(partition, of(partition, valid.get(partition), nowMs));
         }
         return offsets;
     }
@@ -47,10 +65,19 @@ final class StartOffsets {
     }
 
     /** Returns the policy that applies {@code auto.offset.reset} to positions that are not in the log. */
-    OutOfRangePolicy outOfRange(LongSupplier nowMs) {
-        return (partition, position, truncatedAt) -> {
-            expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
-            return truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
+    OutOfRangePolicy outOfRange(LongSupplier nowMs, Runnable onCreatedAgain) {
+        return new OutOfRangePolicy() {
+            @Override
+            public long continueAt(TopicPartition partition, long position, OptionalLong truncatedAt) {
+                expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
+                return truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
+            }
+
+            @Override
+            public void onCreatedAgain(String topic) {
+                log.warn("Topic {} has been deleted and created again; auto.offset.reset applies", topic);
+                onCreatedAgain.run();
+            }
         };
     }
 

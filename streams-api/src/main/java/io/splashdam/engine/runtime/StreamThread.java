@@ -258,7 +258,7 @@ public final class StreamThread {
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics);
-        while (!isClosing && !(tasks.isOutdated() && tasks.canCommit())) {
+        while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
             logDroppedRecords();
@@ -316,10 +316,11 @@ public final class StreamThread {
             log.warn(
                     "{}: {} records have been dropped, {} of them since the last report. They were too late for their"
                             + " window, had no key or value that an operator needs, or were skipped by an exception"
-                            + " handler",
+                            + " handler. By operator: {}",
                     thread.getName(),
                     dropped,
-                    dropped - loggedDroppedCount);
+                    dropped - loggedDroppedCount,
+                    engine.droppedByNode());
             nextDroppedLogMs = nowMs + DROPPED_LOG_INTERVAL_MS;
         }
         // The number decreases when tasks are removed.

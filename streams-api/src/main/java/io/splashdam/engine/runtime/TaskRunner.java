@@ -42,6 +42,7 @@ final class TaskRunner {
     private final Outputs outputs;
     private final StoreOpener stores;
     private final RunnerMetrics metrics;
+    private final TopicStamps stamps;
 
     private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
     private final LocalPartitions localPartitions = new LocalPartitions();
@@ -77,6 +78,7 @@ final class TaskRunner {
         this.logClient = logClient;
         this.outputs = outputs;
         this.stores = stores;
+        this.stamps = new TopicStamps(logClient);
         this.metrics = new RunnerMetrics(config.metrics());
         this.flow =
                 new RecordFlow(turn, localPartitions, metrics, () -> outputs.bufferedBytes() > config.maxCommitBytes());
@@ -156,22 +158,20 @@ final class TaskRunner {
             Objects.requireNonNull(queues.get(partition))
                     .resume(downstreamTimes.resume(CommitMetadata.decode(metadata)));
             resumed.add(partition);
+            stamps.remember(partition.topic());
         });
     }
 
-    /** Returns the metadata for the offsets of these partitions. Empty if the log keeps none. */
-    Map<TopicPartition, String> commitMetadata(Set<TopicPartition> partitions) {
+    /** Returns the metadata for these offsets. Empty if the log keeps none. */
+    Map<TopicPartition, String> commitMetadata(Map<TopicPartition, Long> offsets) {
         Map<TopicPartition, String> metadata = new HashMap<>();
-        for (TopicPartition partition : partitions) {
+        offsets.forEach((partition, offset) -> {
             InputQueue queue = resumed.contains(partition) ? queues.get(partition) : null;
             if (queue != null) {
-                metadata.put(
-                        partition,
-                        downstreamTimes
-                                .addTimes(partition, queue.commitMetadata())
-                                .encode());
+                CommitMetadata times = downstreamTimes.addTimes(partition, queue.commitMetadata());
+                metadata.put(partition, stamps.add(partition, offset, times).encode());
             }
-        }
+        });
         return metadata;
     }
 

@@ -106,7 +106,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
             throw stop(new OperatorFailure(source, in.origin(), cause), response.deadLetterQueueRecords());
         }
-        skip(response.deadLetterQueueRecords());
+        skip(source, response.deadLetterQueueRecords());
     }
 
     @Override
@@ -133,7 +133,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
             throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
         }
-        skip(response.deadLetterQueueRecords());
+        skip(operator, response.deadLetterQueueRecords());
     }
 
     private static @Nullable Record<?, ?> record(Row in) {
@@ -204,7 +204,7 @@ final class FailurePolicy implements OperatorFailureHandler {
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
             throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
         }
-        skip(response.deadLetterQueueRecords());
+        skip(sink, response.deadLetterQueueRecords());
     }
 
     /** Calls a handler. Stops the application if it throws an exception or returns null. */
@@ -269,8 +269,8 @@ final class FailurePolicy implements OperatorFailureHandler {
         return failure;
     }
 
-    private void skip(List<ProducerRecord<byte[], byte[]>> deadLetters) {
-        taskProgress.recordDropped();
+    private void skip(String node, List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        taskProgress.dropCounter(node).run();
         deadLetters.forEach(this::write);
     }
 

@@ -37,6 +37,7 @@ public final class TaskInput {
     private final OperatorContext source;
     private final Output output;
     private final TaskProgress progress;
+    private final Runnable countDropped;
     private final Punctuations punctuations;
     private final RecordFormat format;
     private final @Nullable RowTimestampExtractor extractor;
@@ -63,6 +64,7 @@ public final class TaskInput {
         this.source = source;
         this.output = source.output();
         this.progress = source.progress();
+        this.countDropped = source.dropCounter();
         this.punctuations = source.punctuations();
         this.format = format;
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
@@ -179,7 +181,7 @@ public final class TaskInput {
     public void process() {
         Row row = next;
         if (row == null) {
-            progress.recordDropped();
+            countDropped.run();
         } else if (failure != null) {
             Exception cause = failure;
             failure = null;

@@ -19,6 +19,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.WakeupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,31 @@ class KafkaSourceTest {
                 append(splashdam);
                 assertThat(source.poll(0)).isNull();
                 assertThat(source.isAtEnd(IN)).isFalse();
+            } finally {
+                cluster.close();
+            }
+        }
+    }
+
+    /** The consumer's lag is negative there. The other partitions of a task would wait until the transaction ends. */
+    @Test
+    void aPositionBeyondTheLastStableOffsetIsAtTheEnd() throws Exception {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("in", 1, Map.of());
+            String bootstrap = splashdam.listen(0);
+            KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of("fetch.max.wait.ms", 20));
+            try (var producer = new KafkaProducer<byte[], byte[]>(
+                            ClientSettings.of(bootstrap, Map.of()).producer("open"));
+                    RecordSource source = cluster.source(ProcessingGuarantee.EXACTLY_ONCE)) {
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("in", new byte[1])).get();
+
+                source.assign(IN, 1);
+
+                await().pollInSameThread()
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> source.poll(10) == null && source.isReadToEnd(IN));
             } finally {
                 cluster.close();
             }
@@ -145,8 +172,10 @@ class KafkaSourceTest {
                 if (isCreatedAgain) {
                     splashdam.client().deleteTopic("in");
                     splashdam.client().createTopicIfAbsent("in", 1, Map.of());
+                    assertThatThrownBy(() -> source.poll(0)).hasMessageContaining("deleted and created again");
+                } else {
+                    assertThat(source.poll(0).nextOffset()).isEqualTo(5);
                 }
-                assertThat(source.poll(0).nextOffset()).isEqualTo(isCreatedAgain ? 0 : 5);
             } finally {
                 cluster.close();
             }

@@ -3,6 +3,7 @@ package io.splashdam.engine.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.runtime.CommitFailure;
 import java.util.Map;
@@ -19,24 +20,27 @@ class KafkaTransactionTest {
      */
     @Test
     void aCommitIsNotFoundInOffsetsThatHaveNotMoved() {
-        // The test sends no requests.
-        String bootstrap = "127.0.0.1:9";
-        MockProducer<byte[], byte[]> producer =
-                new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer());
-        producer.commitTransactionException = new TimeoutException("no answer");
-        KafkaTransaction transaction = new KafkaTransaction(
-                KafkaCluster.at(bootstrap, Map.of()),
-                ClientSettings.of(bootstrap, Map.of()),
-                "app",
-                "app-1",
-                KafkaTransaction.Owner.MEMBER,
-                () -> producer,
-                () -> new ConsumerGroupMetadata("app"));
-        transaction.open();
-        transaction.unchangedOffsets(Map.of(new TopicPartition("in", 0), 7L));
-        assertThatThrownBy(transaction::commit).isInstanceOf(CommitFailure.class);
-        transaction.abort();
-        transaction.close();
-        assertThat(producer.closed()).isTrue();
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            String bootstrap = splashdam.listen(0);
+            KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of());
+            MockProducer<byte[], byte[]> producer =
+                    new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer());
+            producer.commitTransactionException = new TimeoutException("no answer");
+            KafkaTransaction transaction = new KafkaTransaction(
+                    cluster,
+                    ClientSettings.of(bootstrap, Map.of()),
+                    "app",
+                    "app-1",
+                    KafkaTransaction.Owner.MEMBER,
+                    () -> producer,
+                    () -> new ConsumerGroupMetadata("app"));
+            transaction.open();
+            transaction.unchangedOffsets(Map.of(new TopicPartition("in", 0), 7L));
+            assertThatThrownBy(transaction::commit).isInstanceOf(CommitFailure.class);
+            transaction.abort();
+            transaction.close();
+            assertThat(producer.closed()).isTrue();
+            cluster.close();
+        }
     }
 }

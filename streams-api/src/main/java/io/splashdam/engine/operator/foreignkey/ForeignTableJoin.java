@@ -6,7 +6,6 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 
@@ -16,7 +15,7 @@ import io.splashdam.state.ByteSink;
  */
 public final class ForeignTableJoin implements Operator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final SubscriptionStore subscriptions;
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
@@ -24,7 +23,7 @@ public final class ForeignTableJoin implements Operator {
 
     private ForeignTableJoin(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.subscriptions = new SubscriptionStore(context, join);
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
@@ -38,7 +37,7 @@ public final class ForeignTableJoin implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.isSuperseded()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);

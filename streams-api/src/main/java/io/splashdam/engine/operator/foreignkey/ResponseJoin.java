@@ -7,7 +7,6 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableView;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResponseJoin implements Operator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final TableView.Lookup table;
     private final Codec<?> valueSerde;
     private final Codec<?> foreignValueSerde;
@@ -29,7 +28,7 @@ public final class ResponseJoin implements Operator {
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.table = table.open(context);
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
@@ -50,7 +49,7 @@ public final class ResponseJoin implements Operator {
         if (Objects.equals(SubscriptionSender.hash(left, valueSerde, bytes), response.hash())) {
             output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
         } else {
-            taskProgress.recordDropped();
+            countDropped.run();
         }
     }
 

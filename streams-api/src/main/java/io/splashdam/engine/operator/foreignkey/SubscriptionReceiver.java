@@ -6,18 +6,17 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 
 /** Stores and deletes subscriptions on the right side of the join, and forwards them. Owned by the task's thread. */
 public final class SubscriptionReceiver implements Operator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final SubscriptionStore subscriptions;
 
     private SubscriptionReceiver(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.subscriptions = new SubscriptionStore(context, join);
     }
 
@@ -33,7 +32,7 @@ public final class SubscriptionReceiver implements Operator {
         }
         boolean hasKey = !in.key().isNull();
         if (!hasKey && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         if (hasKey && subscription.instruction().isDeletion()) {

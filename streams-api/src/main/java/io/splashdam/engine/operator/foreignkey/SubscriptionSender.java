@@ -6,7 +6,6 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubscriptionSender implements Operator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final int partition;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
@@ -33,7 +32,7 @@ public final class SubscriptionSender implements Operator {
     @SuppressWarnings("unchecked")
     private SubscriptionSender(OperatorContext context, ForeignKeyJoin join) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.partition = context.partition();
         this.keySerde = join.leftKeyCodec(context);
         this.valueSerde = join.leftValueCodec(context);
@@ -50,7 +49,7 @@ public final class SubscriptionSender implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.isSuperseded()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         Object key = in.key().get();
@@ -77,7 +76,7 @@ public final class SubscriptionSender implements Operator {
 
     private void inner(Row in, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
         if (isThere && foreignNow == null) {
-            taskProgress.recordDropped();
+            countDropped.run();
         }
         if (foreignNow == null) {
             if (foreignBefore != null) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class SelfJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final WindowStore store;
     private final JoinWindows windows;
     private final StreamStreamJoin.Joiner joiner;
@@ -37,6 +38,7 @@ public final class SelfJoin implements Operator {
             OperatorContext context, JoinBuffer.Side side, JoinWindows windows, StreamStreamJoin.Joiner joiner) {
         this.output = context.output();
         this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.store = new WindowStore(context.store(side.store()));
         this.windows = windows;
         this.joiner = joiner;
@@ -53,7 +55,7 @@ public final class SelfJoin implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.value().isNull()) {
-            taskProgress.recordDropped();
+            countDropped.run();
         } else {
             join(in);
         }

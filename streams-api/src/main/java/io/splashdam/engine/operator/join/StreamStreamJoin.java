@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamStreamJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final SideConfig plan;
@@ -84,6 +85,7 @@ public final class StreamStreamJoin implements Operator {
     private StreamStreamJoin(OperatorContext context, SideConfig plan) {
         this.output = context.output();
         this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
         this.plan = plan;
@@ -111,7 +113,7 @@ public final class StreamStreamJoin implements Operator {
             time.advance(in.timestampMs());
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
-            taskProgress.recordDropped();
+            countDropped.run();
         } else if (in.key().isNull()) {
             emit(in, null, in.timestampMs());
         } else {

@@ -7,7 +7,6 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableView;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamTableJoin implements Operator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final TableView.Lookup table;
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
     private final boolean isLeft;
@@ -40,7 +39,7 @@ public final class StreamTableJoin implements Operator {
             boolean isLeft,
             Joiner joiner) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.table = table.open(context);
         this.keyOf = keyOf;
         this.isLeft = isLeft;
@@ -69,7 +68,7 @@ public final class StreamTableJoin implements Operator {
     public void process(Row in) {
         table.advance(in.timestampMs());
         if ((lookupKey(in).isNull() && !isLeft) || in.value().isNull()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         Field key = lookupKey(in);

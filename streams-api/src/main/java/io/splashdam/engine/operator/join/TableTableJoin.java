@@ -7,7 +7,6 @@ import io.splashdam.engine.operator.OperatorContext;
 import io.splashdam.engine.operator.OperatorFactory;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.operator.table.TableRequirements;
 import io.splashdam.engine.operator.table.TableView;
 import java.util.LinkedHashSet;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableTableJoin implements Operator {
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final TableView.Lookup other;
     private final Join join;
     private final boolean isLeft;
@@ -54,7 +53,7 @@ public final class TableTableJoin implements Operator {
     private TableTableJoin(
             OperatorContext context, TableView other, Join join, boolean isLeft, boolean isOldValueSent) {
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.other = other.open(context);
         this.join = join;
         this.isLeft = isLeft;
@@ -74,7 +73,7 @@ public final class TableTableJoin implements Operator {
     public void process(Row in) {
         other.advance(in.timestampMs());
         if (in.key().isNull() || in.isSuperseded()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         TableView.Found found = other.findLatest(in.key());

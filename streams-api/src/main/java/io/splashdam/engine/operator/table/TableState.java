@@ -8,7 +8,6 @@ import io.splashdam.engine.operator.Origin;
 import io.splashdam.engine.operator.Output;
 import io.splashdam.engine.operator.Row;
 import io.splashdam.engine.operator.StoreExpiry;
-import io.splashdam.engine.operator.TaskProgress;
 import io.splashdam.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
@@ -55,7 +54,7 @@ public final class TableState {
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final Output output;
-    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final boolean isCaching;
     private final boolean isOldValueSent;
     private final CachedChanges cached;
@@ -72,7 +71,7 @@ public final class TableState {
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.valueSerde = context.valueCodec(store.name(), store.valueSerde());
         this.output = context.output();
-        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.isCaching = context.isCaching() && store.isCached() && versions == null;
         context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
@@ -116,7 +115,7 @@ public final class TableState {
     int slot(Row in, boolean isValueNeeded) {
         streamTimeMs = Math.max(streamTimeMs, in.timestampMs());
         if (in.key().isNull() || (isValueNeeded && in.value().isNull())) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return DROPPED;
         }
         Field bytes = in.key().serialized(keySerde, key);
@@ -203,7 +202,7 @@ public final class TableState {
                 cached.onDeletion(slot, in.timestampMs());
             }
         } else if (validToMs == VersionedStore.NOT_PUT) {
-            taskProgress.recordDropped();
+            countDropped.run();
         } else {
             boolean isSuperseded = validToMs != VersionedStore.VALID_TO_UNDEFINED;
             output.forward(new Row(in.key(), next, old, timestampMs, in.headers(), in.origin(), isSuperseded));

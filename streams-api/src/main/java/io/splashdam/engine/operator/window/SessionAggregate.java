@@ -34,6 +34,7 @@ public final class SessionAggregate implements Operator {
     private final Folds folds;
     private final LateRecords late;
     private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final @Nullable ClosedSessionEmitter closed;
     private final SlotList slots = new SlotList();
     private final List<ExistingSession> found = new ArrayList<>();
@@ -74,6 +75,7 @@ public final class SessionAggregate implements Operator {
         this.folds = folds;
         this.late = LateRecords.of(context, changes.isLateForwarded());
         this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
@@ -99,7 +101,7 @@ public final class SessionAggregate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         restoreTime();

@@ -36,6 +36,7 @@ public final class SlidingAggregate implements Operator {
     private final WindowedTable table;
     private final WindowStore store;
     private final TaskProgress taskProgress;
+    private final Runnable countDropped;
     private final LateRecords late;
     private final WindowAggregate.Folding folding;
     private final long differenceMs;
@@ -68,6 +69,7 @@ public final class SlidingAggregate implements Operator {
                 context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
         this.store = new WindowStore(table.store());
         this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.late = LateRecords.of(context, changes.isLateForwarded());
         this.folding = folding;
         this.differenceMs = windows.timeDifferenceMs();
@@ -98,7 +100,7 @@ public final class SlidingAggregate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || in.value().isNull()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         restoreTime();

@@ -30,6 +30,7 @@ public final class WindowAggregate implements Operator {
     private final WindowedTable table;
     private final WindowSlots slots;
     private final TaskProgress taskProgress;
+    private final Runnable countDropped;
 
     /** Null if the records are counted, for which neither keys nor values are deserialized. */
     private final @Nullable Folding folding;
@@ -59,6 +60,7 @@ public final class WindowAggregate implements Operator {
                 new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
         WindowStore windowed = new WindowStore(table.store());
         this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
         this.slots = new WindowSlots(
                 windows, windowed, table, taskProgress, LateRecords.of(context, changes.isLateForwarded()));
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
@@ -102,7 +104,7 @@ public final class WindowAggregate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull()) {
-            taskProgress.recordDropped();
+            countDropped.run();
             return;
         }
         slots.advance(in);
