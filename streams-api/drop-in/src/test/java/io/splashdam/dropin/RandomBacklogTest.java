@@ -14,8 +14,10 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -55,6 +57,7 @@ class RandomBacklogTest {
 
     private final URLClassLoader relocated;
     private final ClassLoader ownApi = new OwnApiLoader();
+    private final Set<Long> invalidSeeds = new ConcurrentSkipListSet<>();
 
     @TempDir
     Path state;
@@ -109,17 +112,19 @@ class RandomBacklogTest {
             threads.shutdown();
         }
 
-        List<Long> skipped = failed.getOrDefault(Mode.APACHE, List.of());
-        failed.remove(Mode.APACHE);
-        System.out.println(count + " seeds from " + first + "; Kafka Streams cannot run " + skipped);
+        System.out.println(count + " seeds from " + first + "; Kafka Streams rejects " + invalidSeeds);
         assertThat(failed)
                 .as("the seeds that differ; to repeat one: " + command("SEED"))
                 .isEmpty();
-        assertThat(skipped).as("the seeds that Kafka Streams cannot run").hasSizeLessThanOrEqualTo(count / 20);
+        assertThat(invalidSeeds).as("the seeds with an invalid topology").hasSizeLessThanOrEqualTo(count / 20);
     }
 
-    /** Returns the modes that fail, and prints why. If Kafka Streams fails, nothing is compared. */
-    private List<Mode> compare(long seed) {
+    /** Returns the modes that fail, and prints why. Kafka Streams must not fail either: it uses our broker. */
+    private List<Mode> compare(long seed) throws Exception {
+        if (BacklogRuns.isInvalid(seed)) {
+            invalidSeeds.add(seed);
+            return modesThatAccept(seed);
+        }
         Backlog backlog;
         Map<String, List<String>> expected;
         try {
@@ -148,6 +153,19 @@ class RandomBacklogTest {
             System.out.println("Seed " + seed + " differs. Repeat it with: " + command(seed) + "\n" + backlog + report);
         }
         return failed;
+    }
+
+    private List<Mode> modesThatAccept(long seed) throws Exception {
+        List<Mode> modes = new ArrayList<>();
+        for (Mode mode : List.of(Mode.RELOCATED_OVER_TCP, Mode.EMBEDDED_WITH_TOPICS)) {
+            ClassLoader loader = mode == Mode.RELOCATED_OVER_TCP ? relocated : ownApi;
+            Method isInvalid = loader.loadClass(BacklogRuns.class.getName()).getMethod("isInvalid", long.class);
+            if (!(boolean) Library.invoke(loader, isInvalid, seed)) {
+                System.out.println(mode + " accepts the topology of seed " + seed + ", which Kafka Streams rejects.");
+                modes.add(mode);
+            }
+        }
+        return modes;
     }
 
     private static String command(Object seed) {

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.state.QueryableStoreType;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
 
@@ -23,6 +24,16 @@ import org.apache.kafka.streams.state.QueryableStoreTypes;
  */
 public final class BacklogRuns {
     private BacklogRuns() {}
+
+    /** Returns true if the library rejects the topology, for example because two nodes have the same name. */
+    public static boolean isInvalid(long seed) {
+        try {
+            new Backlog(seed);
+            return false;
+        } catch (TopologyException e) {
+            return true;
+        }
+    }
 
     /** Runs a {@code KafkaStreams}. */
     public static Map<String, List<String>> overTcp(
