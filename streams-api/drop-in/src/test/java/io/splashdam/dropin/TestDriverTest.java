@@ -6,6 +6,7 @@ import java.util.List;
 import org.example.dropin.DriverDetails;
 import org.example.dropin.DriverPrograms;
 import org.example.dropin.MetricPrograms;
+import org.example.dropin.SuppressedTotals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,13 @@ class TestDriverTest {
 
         assertThat(expected).hasSizeGreaterThan(20);
         assertThat(Library.SPLASHDAM.call(MetricPrograms.class, "stores")).isEqualTo(expected);
+    }
+
+    @Test
+    void onlyKafkaStreamsSubtractsSuppressedValues() throws Exception {
+        assertThat(SuppressedTotals.totals()).containsExactly("time limit: 4", "final windows: 3");
+        assertThat(Library.SPLASHDAM.call(SuppressedTotals.class, "totals"))
+                .isEqualTo(List.of("time limit: 7", "final windows: 4"));
     }
 
     @ParameterizedTest

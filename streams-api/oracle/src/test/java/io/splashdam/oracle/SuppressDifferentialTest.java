@@ -64,12 +64,15 @@ class SuppressDifferentialTest {
                                                 .withName("final"))
                                         .toStream()
                                         .to("out")),
+                        // The old values of held changes differ on purpose, so a new table is regrouped.
                         Case.of(
                                 "until a time limit, early when full, regrouped",
                                 b -> b.<String, String>table("in")
                                         .suppress(org.apache.kafka.streams.kstream.Suppressed.untilTimeLimit(
                                                 ofMillis(120),
                                                 org.apache.kafka.streams.kstream.Suppressed.BufferConfig.maxRecords(3)))
+                                        .toStream()
+                                        .toTable()
                                         .groupBy((k, v) -> org.apache.kafka.streams.KeyValue.pair(v.substring(0, 1), v))
                                         .aggregate(() -> "", (k, v, a) -> a + "+" + v, (k, v, a) -> a + "-" + v)
                                         .toStream()
@@ -78,6 +81,8 @@ class SuppressDifferentialTest {
                                         .suppress(io.splashdam.streams.kstream.Suppressed.untilTimeLimit(
                                                 ofMillis(120),
                                                 io.splashdam.streams.kstream.Suppressed.BufferConfig.maxRecords(3)))
+                                        .toStream()
+                                        .toTable()
                                         .groupBy((k, v) -> io.splashdam.streams.KeyValue.pair(v.substring(0, 1), v))
                                         .aggregate(() -> "", (k, v, a) -> a + "+" + v, (k, v, a) -> a + "-" + v)
                                         .toStream()

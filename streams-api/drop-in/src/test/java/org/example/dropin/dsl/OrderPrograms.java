@@ -18,7 +18,6 @@ import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.SessionWindows;
-import org.apache.kafka.streams.kstream.Suppressed;
 import org.apache.kafka.streams.state.SessionStore;
 
 /** Shows the order of results, and results that depend on the order of the input. */
@@ -33,9 +32,8 @@ final class OrderPrograms {
         }
         programs.put("duplicates that wait in an outer join", OrderPrograms::waitingDuplicates);
 
-        // RandomBacklogTest does not compare the results of these three, because tasks interleave on a broker.
+        // RandomBacklogTest does not compare the results of these two, because tasks interleave on a broker.
         programs.put("groups of an aggregation without a cache", OrderPrograms::subtractedInitialValue);
-        programs.put("groups of a suppressed table", OrderPrograms::subtractedSuppressedValue);
         programs.put("filter of sessions without a cache", OrderPrograms::filteredSessions);
     }
 
@@ -71,15 +69,6 @@ final class OrderPrograms {
                 builder -> countByValue(grouped(builder).aggregate(() -> "x", (key, value, all) -> value)),
                 List.of(new Input("in", "a", "x", 0)),
                 List.of(new Input("in", "b", "y", 0)));
-    }
-
-    /** The old value of a released change is the last suppressed one. It is subtracted if its group exists. */
-    private static List<String> subtractedSuppressedValue() {
-        return inBothOrders(
-                builder -> countByValue(builder.<String, String>table("in")
-                        .suppress(Suppressed.untilTimeLimit(ofMillis(5), Suppressed.BufferConfig.unbounded()))),
-                List.of(new Input("in", "a", "x", 0), new Input("in", "a", "x", 10)),
-                List.of(new Input("in", "b", "x", 20), new Input("in", "b", "y", 30)));
     }
 
     /** The change of a session that keeps its window has no old value, so the filter does not delete the session. */

@@ -82,6 +82,9 @@ public final class WrapperPrograms {
                                         (one, other) -> one + other)
                                 .suppress(Suppressed.untilTimeLimit(
                                         Duration.ofMillis(50), Suppressed.BufferConfig.unbounded()))
+                                // The old values of held changes differ on purpose, as SuppressedTotals shows.
+                                .toStream()
+                                .toTable()
                                 .groupBy((key, value) -> KeyValue.pair("k" + value.length() % 2, value))
                                 .aggregate(
                                         () -> "",

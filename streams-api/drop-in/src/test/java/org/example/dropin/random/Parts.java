@@ -71,7 +71,7 @@ final class Parts {
     private final List<KTable<String, String>> tables = new ArrayList<>();
     private final List<KStream<String, String>> recordedSources = new ArrayList<>();
     private final List<KTable<String, String>> behindJoins = new ArrayList<>();
-    private final List<KTable<String, String>> behindSuppressions = new ArrayList<>();
+    private final List<KTable<String, String>> suppressed = new ArrayList<>();
     private final Map<Object, Defined> defined = new IdentityHashMap<>();
 
     /** How much of the result of the current step is defined. */
@@ -82,9 +82,6 @@ final class Parts {
      * forwarded.
      */
     boolean isBehindJoin;
-
-    /** True if the old values of the table of the current step may have been suppressed. */
-    boolean isBehindSuppression;
 
     Parts(Choices choices, List<String> keys, boolean isOnBroker) {
         this.choices = choices;
@@ -128,7 +125,6 @@ final class Parts {
             choices.note("\n" + step + ":");
             ofStep = Defined.ORDER;
             isBehindJoin = false;
-            isBehindSuppression = false;
             steps.get(step).run();
         }
         addSinks();
@@ -178,11 +174,11 @@ final class Parts {
     KTable<String, String> table(Defined least) {
         KTable<String, String> table = tableForLookups(least);
         isBehindJoin |= behindJoins.contains(table);
-        isBehindSuppression |= behindSuppressions.contains(table);
         if (defined.get(table) != Defined.ORDER) {
             limit(Defined.LAST_VALUES);
         }
-        return table;
+        // The old values of held changes differ on purpose, as SuppressedTotals shows. A new table has its own.
+        return suppressed.contains(table) ? table.toStream().toTable() : table;
     }
 
     /** Returns a table that exists, or a new source, in which the current step only looks up values. */
@@ -267,9 +263,12 @@ final class Parts {
         if (isBehindJoin) {
             behindJoins.add(table);
         }
-        if (isBehindSuppression) {
-            behindSuppressions.add(table);
-        }
+    }
+
+    /** Adds a table that holds changes back. */
+    void addSuppressed(KTable<String, String> table) {
+        add(table);
+        suppressed.add(table);
     }
 
     private <T> void add(List<T> all, T part, String kind, Defined most) {

@@ -70,7 +70,6 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
             return;
         }
         KeyValueMapper<String, String, String> group = parts.isOnBroker ? withDefinedSubtractions(key) : key;
-        parts.isBehindSuppression = false;
         KGroupedTable<String, String> grouped = table.groupBy(
                 (k, v) -> KeyValue.pair(group.apply(k, v), v),
                 Grouped.with(choices.nameOrNull("group"), parts.serde(), parts.serde()));
@@ -97,14 +96,10 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
     }
 
     /**
-     * Kafka Streams subtracts two kinds of old values that were never added, unless their group has no aggregate yet.
+     * Kafka Streams subtracts an initial value that was never added, unless its group has no aggregate yet.
      * The interleaving of tasks would then determine the result, as {@code OrderPrograms} shows.
      */
     private KeyValueMapper<String, String, String> withDefinedSubtractions(KeyValueMapper<String, String, String> key) {
-        if (parts.isBehindSuppression) {
-            // Any value may have been suppressed. Each row is its own group, whose changes come from one task.
-            return (k, v) -> key.apply(k, v) == null ? null : k;
-        }
         if (!parts.hasUncachedStore) {
             return key;
         }
@@ -122,10 +117,15 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         Duration limit = choices.ms("limit", 0, 5, 20);
         Suppressed<String> how = Suppressed.untilTimeLimit(limit, buffer);
         KTable<String, String> table = parts.table(Defined.ORDER);
-        parts.isBehindSuppression |= !limit.isZero();
         // A versioned table cannot be suppressed. The driver compares the exceptions.
-        if (!parts.isOnBroker || !parts.hasVersions) {
-            parts.add(table.suppress(how.withName(choices.nameOrNull("suppress"))));
+        if (parts.isOnBroker && parts.hasVersions) {
+            return;
+        }
+        KTable<String, String> suppressed = table.suppress(how.withName(choices.nameOrNull("suppress")));
+        if (limit.isZero()) {
+            parts.add(suppressed);
+        } else {
+            parts.addSuppressed(suppressed);
         }
     }
 

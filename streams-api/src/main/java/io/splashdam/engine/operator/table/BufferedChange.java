@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bufferTimeMs the time at which the wait has begun
  * @param prior the value before the first change that is held back; other operators still see this value
- * @param old the value that the latest change replaces
+ * @param old the value that the latest change replaces; only Kafka Streams forwards it
  */
 // The arrays are never compared by the record's methods.
 @SuppressWarnings("ArrayRecordComponent")

@@ -12,10 +12,14 @@ import io.splashdam.streams.kstream.Windowed;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the changes of a table and forwards only the last change of each key (KIP-328). A change is forwarded when
  * stream time has passed it by {@link SuppressConfig#waitMs}, or when the buffer is full.
+ *
+ * <p>The old value of a forwarded change is the last forwarded value of its key. In Kafka Streams it is the last
+ * suppressed value, which a downstream aggregation subtracts although it was never added.
  *
  * <p>Owned by the task's thread. A key keeps its due time when its value changes again.
  */
@@ -26,6 +30,9 @@ public final class Suppress implements Operator {
     private final TaskProgress taskProgress;
     private final SuppressionBuffer buffer;
     private long streamTimeMs = TaskProgress.NONE;
+
+    /** No window that ends after this time has been forwarded yet. */
+    private long releasedUpToMs = Long.MIN_VALUE;
 
     /**
      * Specifies how long changes are held, and how many.
@@ -77,7 +84,7 @@ public final class Suppress implements Operator {
 
     @Override
     public void process(Row in) {
-        buffer.restore();
+        restore();
         streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
         hold(in);
         release();
@@ -85,7 +92,7 @@ public final class Suppress implements Operator {
 
     @Override
     public boolean onWatermark(long watermarkMs) {
-        buffer.restore();
+        restore();
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
         int held = buffer.count();
         release();
@@ -96,6 +103,13 @@ public final class Suppress implements Operator {
     public boolean endInput() {
         buffer.restore();
         return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + plan.waitMs());
+    }
+
+    private void restore() {
+        buffer.restore();
+        if (streamTimeMs == TaskProgress.NONE && buffer.count() > 0) {
+            releasedUpToMs = buffer.first().getKey().timeMs() - 1;
+        }
     }
 
     private void hold(Row in) {
@@ -129,6 +143,7 @@ public final class Suppress implements Operator {
         while (buffer.count() > 0 && buffer.first().getKey().timeMs() <= streamTimeMs - plan.waitMs()) {
             releaseFirst();
         }
+        releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - plan.waitMs());
         if (isOverfull() && plan.isShutDownWhenFull()) {
             throw new StreamsException(
                     ("%s buffer exceeded its max capacity. Currently [%d/%d] records and [%d/%d] bytes."
@@ -152,12 +167,20 @@ public final class Suppress implements Operator {
             output.forward(new Row(
                     Field.of(first.getKey().key(), buffer.keySerde()),
                     Field.of(change.value(), buffer.valueSerde()),
-                    Field.of(change.old(), buffer.valueSerde()),
+                    Field.of(lastForwarded(change), buffer.valueSerde()),
                     change.timestampMs(),
                     change.headers(),
                     change.source().origin(),
                     false));
         }
         buffer.removeFirst();
+    }
+
+    /**
+     * The first result of a window replaces nothing, but its prior value is the initializer's value if the aggregation
+     * has no cache. A window can have a second result at the very end of its grace period, or after a restart.
+     */
+    private byte @Nullable [] lastForwarded(BufferedChange change) {
+        return plan.isByWindow() && change.bufferTimeMs() > releasedUpToMs ? null : change.prior();
     }
 }
