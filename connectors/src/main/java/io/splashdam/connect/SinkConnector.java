@@ -22,6 +22,12 @@ public interface SinkConnector {
      * @param partitions the partitions that the connector reads
      * @param committed the consumer group's committed offsets, by partition. All records before them were written. A
      *     partition without a committed offset is missing
+     * @param topicIds the ids of the topics, as far as the brokers report them. Offsets that the target has stored with
+     *     another id belong to a topic that has been deleted
      */
-    record Context(String id, List<TopicPartition> partitions, Map<TopicPartition, Long> committed) {}
+    record Context(
+            String id,
+            List<TopicPartition> partitions,
+            Map<TopicPartition, Long> committed,
+            Map<String, String> topicIds) {}
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param keySerde name of the format of the keys, or null if it is unknown
  * @param valueSerde name of the format of the values, or null if it is unknown
  * @param sourceTopic the input topic that serves as the changelog, and to which the store's position refers; or null
+ * @param sourceTopicId the id of that topic, or null if it is unknown
  */
 public record StoreFormat(
         StoreShape.Kind kind,
@@ -26,7 +27,8 @@ public record StoreFormat(
         boolean retainsDuplicates,
         @Nullable String keySerde,
         @Nullable String valueSerde,
-        @Nullable String sourceTopic) {
+        @Nullable String sourceTopic,
+        @Nullable String sourceTopicId) {
 
     /** Describes the consequence of a difference between the stored format and the expected one. */
     public enum Compatibility {
@@ -50,12 +52,18 @@ public record StoreFormat(
                 shape.retainsDuplicates(),
                 null,
                 null,
-                store.sourceTopic());
+                store.sourceTopic(),
+                null);
     }
 
     /** Returns the same format with the names of the formats of keys and values. Null means unknown. */
     public StoreFormat withSerdes(@Nullable String key, @Nullable String value) {
-        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value, sourceTopic);
+        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, key, value, sourceTopic, sourceTopicId);
+    }
+
+    /** Returns the same format with the id of the source topic. Null means unknown. */
+    public StoreFormat withSourceTopicId(@Nullable String id) {
+        return new StoreFormat(kind, layout, segmentMs, retainsDuplicates, keySerde, valueSerde, sourceTopic, id);
     }
 
     /** Determines whether data with the format {@code stored} can be used with this format. */
@@ -70,6 +78,7 @@ public record StoreFormat(
         return layout == stored.layout
                         && segmentMs == stored.segmentMs
                         && Objects.equals(sourceTopic, stored.sourceTopic)
+                        && !differs(sourceTopicId, stored.sourceTopicId)
                 ? Compatibility.COMPATIBLE
                 : Compatibility.RESTORE_REQUIRED;
     }
@@ -79,8 +88,8 @@ public record StoreFormat(
         return sourceTopic == null && stored.sourceTopic != null;
     }
 
-    private static boolean differs(@Nullable String serde, @Nullable String stored) {
-        return serde != null && stored != null && !serde.equals(stored);
+    private static boolean differs(@Nullable String expected, @Nullable String stored) {
+        return expected != null && stored != null && !expected.equals(stored);
     }
 
     /** Returns a description for messages, such as "a window store with string keys and long values". */
@@ -117,6 +126,9 @@ public record StoreFormat(
         if (sourceTopic != null) {
             fields.put("source.topic", sourceTopic);
         }
+        if (sourceTopicId != null) {
+            fields.put("source.topic.id", sourceTopicId);
+        }
         StringBuilder text = new StringBuilder();
         fields.forEach(
                 (name, value) -> text.append(name).append('=').append(value).append('\n'));
@@ -137,7 +149,8 @@ public record StoreFormat(
                 Boolean.parseBoolean(required(fields, "duplicates")),
                 fields.get("key"),
                 fields.get("value"),
-                fields.get("source.topic"));
+                fields.get("source.topic"),
+                fields.get("source.topic.id"));
     }
 
     private static String required(Map<String, String> fields, String name) {

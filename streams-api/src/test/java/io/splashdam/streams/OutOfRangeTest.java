@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +153,33 @@ class OutOfRangeTest {
         assertThat(Rig.failureOf(app))
                 .hasMessageContaining("offset " + committed + " of in-0, which is out of range")
                 .hasMessageContaining("auto.offset.reset=none");
+    }
+
+    /** An instance with another state directory commits an offset of the new topic beyond the position of the store. */
+    @Test
+    void aStoreIsRebuiltAfterTheSourceTopicThatIsItsChangelogWasCreatedAgain(@TempDir Path other) throws Exception {
+        rig.lines.writeKeys("in", 3);
+        runTable().close();
+        rig.client.deleteTopic("in");
+        rig.create("in");
+        List.of("a", "b", "c", "d").forEach(key -> rig.lines.writeByKey("in", key, "new"));
+        runTable("state.dir", other.toString()).close();
+
+        StreamsApp app = runTable();
+
+        assertThat(app.<String, String>store("table").get("a")).isEqualTo("new");
+        assertThat(app.<String, String>store("table").get("key-0")).isNull();
+    }
+
+    private StreamsApp runTable(Object... more) throws InterruptedException {
+        Properties settings = rig.settings(more);
+        settings.put("default.dsl.store", "rocksDB");
+        settings.put("topology.optimization", "all");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("in", Materialized.as("table"));
+        StreamsApp app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);
+        Rig.catchUp(app);
+        return app;
     }
 
     @ParameterizedTest

@@ -84,10 +84,13 @@ final class Rig implements AutoCloseable {
     StreamsApp start(Mode mode, Consumer<StreamsBuilder> topology, Object... more) {
         StreamsBuilder builder = new StreamsBuilder();
         topology.accept(builder);
-        Properties settings = settings(more);
+        return start(mode, builder.build(), settings(more));
+    }
+
+    StreamsApp start(Mode mode, Topology topology, Properties settings) {
         settings.putIfAbsent("exchange", mode == Mode.MEMBER ? "topic" : "local");
         LogClient log = mode == Mode.EMBEDDED ? Embedded.on(splashdam) : KafkaCluster.at(bootstrap(), Map.of());
-        StreamsApp app = new StreamsApp(builder.build(), AppConfig.parse(settings), log);
+        StreamsApp app = new StreamsApp(topology, AppConfig.parse(settings), log);
         started.add(app);
         app.start();
         return app;

@@ -10,6 +10,7 @@ import io.splashdam.connect.file.FileSinkLock.Entry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,9 @@ final class FileSinkWriter implements Sink {
                     positions.merge(entry.partition(), entry.nextOffset(), Math::max);
                 }
             }
+            for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
+                checkTopicId(sink.directory(), context.id(), topic.getKey(), topic.getValue());
+            }
             for (TopicPartition partition : context.partitions()) {
                 found(sink, partition).forEach(next -> positions.merge(partition, next, Math::max));
             }
@@ -78,6 +82,20 @@ final class FileSinkWriter implements Sink {
         Path temporary = sink.directory().resolve(entry.fileName() + TEMPORARY);
         if (Files.exists(temporary)) {
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    /** Refuses a topic that has been created again, because its files would get the names of earlier ones. */
+    private static void checkTopicId(Path directory, String connector, String topic, String id) throws IOException {
+        Path file = directory.resolve(".id-" + topic);
+        // The file is empty if the process was killed while it wrote the id.
+        String stored = Files.exists(file) ? Files.readString(file) : "";
+        if (stored.isEmpty()) {
+            FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8));
+        } else if (!stored.equals(id)) {
+            throw new IOException("topic " + topic + " was deleted and created again after " + connector
+                    + " had begun to write it to " + directory + ", so file names would repeat; use another directory,"
+                    + " or rename this one");
         }
     }
 

@@ -51,7 +51,7 @@ final class JdbcSinkWriter implements Sink {
             JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), connection);
             writer.offsets.create();
             for (TopicPartition partition : context.partitions()) {
-                writer.offsets.takeOver(partition);
+                writer.offsets.takeOver(partition, context.topicIds().get(partition.topic()));
             }
             return writer;
         });

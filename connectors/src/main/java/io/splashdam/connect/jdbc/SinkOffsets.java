@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the offsets of a sink in a table of the target database. A new instance increments the epoch of its
@@ -42,7 +43,8 @@ final class SinkOffsets {
     void create() throws IOException, SQLException {
         String create = "CREATE TABLE IF NOT EXISTS " + sink.offsetTable()
                 + " (connector VARCHAR(300) NOT NULL, topic VARCHAR(249) NOT NULL, part INT NOT NULL,"
-                + " next_offset BIGINT NOT NULL, epoch BIGINT NOT NULL, PRIMARY KEY (connector, topic, part))";
+                + " next_offset BIGINT NOT NULL, epoch BIGINT NOT NULL, topic_id VARCHAR(36),"
+                + " PRIMARY KEY (connector, topic, part))";
         try {
             execute(create);
         } catch (SQLException e) {
@@ -72,8 +74,11 @@ final class SinkOffsets {
         }
     }
 
-    /** Increments the epoch of a partition. Waits until the open transaction of the previous instance has ended. */
-    void takeOver(TopicPartition partition) throws SQLException {
+    /**
+     * Increments the epoch of a partition. Waits until the open transaction of the previous instance has ended.
+     * Discards an offset that was stored with another topic id.
+     */
+    void takeOver(TopicPartition partition, @Nullable String topicId) throws SQLException {
         String raise = "UPDATE " + sink.offsetTable() + " SET epoch = epoch + 1" + OF_PARTITION;
         if (update(raise, id, partition.topic(), partition.partition()) == 0) {
             update(
@@ -82,6 +87,11 @@ final class SinkOffsets {
                     id,
                     partition.topic(),
                     partition.partition());
+        }
+        if (topicId != null) {
+            String identify = "UPDATE " + sink.offsetTable()
+                    + " SET next_offset = CASE WHEN topic_id <> ? THEN -1 ELSE next_offset END, topic_id = ?";
+            update(identify + OF_PARTITION, topicId, topicId, id, partition.topic(), partition.partition());
         }
         String select = "SELECT next_offset, epoch FROM " + sink.offsetTable() + OF_PARTITION;
         try (PreparedStatement statement = connection.prepareStatement(select)) {

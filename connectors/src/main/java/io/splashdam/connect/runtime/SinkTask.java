@@ -16,6 +16,7 @@ import io.splashdam.engine.runtime.ProcessingGuarantee;
 import io.splashdam.engine.runtime.RecordSource;
 import io.splashdam.engine.runtime.SourceBatch;
 import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.engine.runtime.TopicStamps;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class SinkTask extends ConnectorTask {
     private @Nullable Sink sink;
     private volatile @Nullable RecordSource recordSource;
     private List<TopicPartition> partitions = List.of();
+    private TopicStamps stamps;
     private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
@@ -70,6 +72,7 @@ final class SinkTask extends ConnectorTask {
         this.topics = List.copyOf(topics);
         this.connector = connector;
         this.logClient = logClient;
+        this.stamps = new TopicStamps(logClient);
         this.deadLetters = new DeadLetters(name, settings);
     }
 
@@ -101,8 +104,11 @@ final class SinkTask extends ConnectorTask {
         opened.open();
         partitions = partitions();
         nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
-        Map<TopicPartition, Long> committed = logClient.committedOffsets(group);
-        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed));
+        Map<String, String> topicIds = topicIds();
+        stamps = new TopicStamps(logClient);
+        topics.forEach(stamps::remember);
+        Map<TopicPartition, Long> committed = stamps.valid(group, logClient.committedOffsets(group));
+        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
         sink = openedSink;
         Map<TopicPartition, Long> positions = openedSink.positions();
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
@@ -113,8 +119,8 @@ final class SinkTask extends ConnectorTask {
             long end = logClient.endOffset(partition);
             if (position > end) {
                 throw new IOException("the target contains " + partition + " up to offset " + position + ", but the"
-                        + " topic ends at " + end + "; if the topic was deleted and created again, use another"
-                        + " connector name or empty the target");
+                        + " topic ends at " + end + "; if the partition has lost records, use another"
+                        + " connector name, and for files another directory");
             }
             source.assign(partition, Math.max(position, beginning));
             Long known = positions.get(partition);
@@ -125,6 +131,17 @@ final class SinkTask extends ConnectorTask {
                 nextOffsets.put(partition, known);
             }
         }
+        // The source notices only those topics that are created again after their assignment.
+        if (!topicIds().equals(topicIds)) {
+            throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
+        }
+    }
+
+    private Map<String, String> topicIds() {
+        Map<String, String> ids = new HashMap<>();
+        topics.forEach(topic -> ids.put(topic, logClient.topicId(topic)));
+        ids.values().removeIf(String::isEmpty);
+        return Map.copyOf(ids);
     }
 
     private List<TopicPartition> partitions() {
@@ -232,6 +249,7 @@ final class SinkTask extends ConnectorTask {
             }
         }
         commit.offsets(next);
+        commit.offsetMetadata(stamps.metadata(next));
         commit.commit();
         records.add(left.size());
         clearPending();
@@ -241,6 +259,7 @@ final class SinkTask extends ConnectorTask {
     private void commitWritten(Map<TopicPartition, Long> written, OutputTransaction commit) {
         if (!written.isEmpty()) {
             commit.offsets(written);
+            commit.offsetMetadata(stamps.metadata(written));
             commit.commit();
             records.add(pendingRecords.stream()
                     .filter(record -> record.offset() < written.getOrDefault(record.partition(), 0L))

@@ -28,7 +28,7 @@ class FileSinkTest {
     Path directory;
 
     private Sink open() throws IOException {
-        return FileSink.into(directory).open(new Context("app-out", List.of(FIRST, SECOND), Map.of()));
+        return FileSink.into(directory).open(new Context("app-out", List.of(FIRST, SECOND), Map.of(), Map.of()));
     }
 
     private static void write(Sink sink) throws Exception {

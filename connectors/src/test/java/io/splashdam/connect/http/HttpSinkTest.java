@@ -110,7 +110,7 @@ class HttpSinkTest {
     }
 
     private static Sink open(HttpSink sink) throws IOException {
-        return sink.open(new SinkConnector.Context("app-out", List.of(ZERO), Map.of(ZERO, 7L)));
+        return sink.open(new SinkConnector.Context("app-out", List.of(ZERO), Map.of(ZERO, 7L), Map.of()));
     }
 
     private static SinkRecord record(long offset, String value) {
@@ -228,8 +228,8 @@ class HttpSinkTest {
         assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "{}")), Map.of()))
                 .isNotInstanceOf(RetriableFailure.class)
                 .hasMessageContaining("redirects with 302");
-        SinkConnector.Context twoTopics =
-                new SinkConnector.Context("app-out", List.of(ZERO, new TopicPartition("others", 0)), Map.of());
+        SinkConnector.Context twoTopics = new SinkConnector.Context(
+                "app-out", List.of(ZERO, new TopicPartition("others", 0)), Map.of(), Map.of());
         assertThatThrownBy(() -> HttpSink.bulk(url(), "i").open(twoTopics)).hasMessageContaining("key.ignore=true");
     }
 

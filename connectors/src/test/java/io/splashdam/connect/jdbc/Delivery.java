@@ -21,7 +21,7 @@ final class Delivery {
 
     /** Opens a new sink, as after a restart. */
     static Sink open(JdbcSink sink) throws IOException {
-        return sink.open(new SinkConnector.Context("app-out", List.of(PARTITION), Map.of()));
+        return sink.open(new SinkConnector.Context("app-out", List.of(PARTITION), Map.of(), Map.of()));
     }
 
     /** Returns one record per value, from offset 0; a null is a tombstone. */

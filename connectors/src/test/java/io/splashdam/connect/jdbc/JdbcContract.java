@@ -60,7 +60,7 @@ abstract class JdbcContract {
     }
 
     private static Sink open(JdbcSink sink) throws IOException {
-        return sink.open(new SinkConnector.Context("app-out", List.of(ZERO, ONE), Map.of()));
+        return sink.open(new SinkConnector.Context("app-out", List.of(ZERO, ONE), Map.of(), Map.of()));
     }
 
     private static SinkRecord record(long offset, String key, String value) {

@@ -68,7 +68,10 @@ final class TaskDatabases {
             return StoreFormat.of(store);
         }
         StoreSerdes serdes = topology.storeSerdes(store.name());
+        String sourceTopic = store.sourceTopic();
+        String topicId = sourceTopic == null ? "" : logClient.topicId(sourceTopic);
         return StoreFormat.of(store)
+                .withSourceTopicId(topicId.isEmpty() ? null : topicId)
                 .withSerdes(
                         format(serdes.key(), config.serdes().key()),
                         format(serdes.value(), config.serdes().value()));

@@ -218,10 +218,7 @@ public final class KafkaCluster implements LogClient {
             return "";
         }
         Uuid id = description.topicId();
-        // Connectors have stored the id in the format of the embedded log.
-        String text = nodeId == null
-                ? id.toString()
-                : new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
+        String text = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
         firstTopicIds.putIfAbsent(topic, text);
         return text;
     }

@@ -46,7 +46,7 @@ public interface LogClient {
     }
 
     /**
-     * Returns the id of a topic, or an empty string if it is unknown. A topic that is deleted and created again gets a
+     * Returns the id of a topic in the format of {@link java.util.UUID}, or an empty string if it is unknown. A topic that is deleted and created again gets a
      * new id.
      */
     default String topicId(String topic) {

@@ -1,7 +1,6 @@
 package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.task.CommitMetadata;
 import io.splashdam.engine.task.Task;
 import io.splashdam.engine.topology.OffsetReset;
 import io.splashdam.engine.topology.ProcessorTopology;
@@ -38,16 +37,9 @@ final class StartOffsets {
 
     Map<TopicPartition, Long> of(
             Collection<TopicPartition> partitions, Map<TopicPartition, Long> committed, long nowMs) {
-        Map<TopicPartition, Long> valid = new HashMap<>(committed);
-        valid.keySet().retainAll(new HashSet<>(partitions));
-        TopicStamps stamps = new TopicStamps(logClient);
-        logClient.committedMetadata(config.applicationId(), valid.keySet()).forEach((partition, metadata) -> {
-            if (stamps.isOfEarlierTopic(
-                    partition, valid.getOrDefault(partition, 0L), CommitMetadata.decode(metadata))) {
-                log.warn(
-                        "{}: offset {} belongs to an earlier topic with this name", partition, valid.remove(partition));
-            }
-        });
+        Map<TopicPartition, Long> own = new HashMap<>(committed);
+        own.keySet().retainAll(new HashSet<>(partitions));
+        Map<TopicPartition, Long> valid = new TopicStamps(logClient).valid(config.applicationId(), own);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
             offsets.put(partition, of(partition, valid.get(partition), nowMs));

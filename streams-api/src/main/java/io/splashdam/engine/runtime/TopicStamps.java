@@ -2,12 +2,12 @@ package io.splashdam.engine.runtime;
 
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.engine.task.CommitMetadata;
-import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stamps the metadata of an offset with the id of its topic. Offsets are committed by the name of the topic, so one
@@ -16,8 +16,8 @@ import java.util.UUID;
  * <p>The name of a stamp depends on the cluster, the partition and the offset. A stamp therefore has no effect where
  * MirrorMaker or Kafka Streams has copied it to. Owned by one thread.
  */
-final class TopicStamps {
-    private static final int UUID_CHARS = 36;
+public final class TopicStamps {
+    private static final Logger log = LoggerFactory.getLogger(TopicStamps.class);
 
     private final LogClient logClient;
     private final Map<String, Stamp> byTopic = new HashMap<>();
@@ -29,12 +29,13 @@ final class TopicStamps {
         }
     }
 
-    TopicStamps(LogClient logClient) {
+    /** Creates an object that knows no topic yet. */
+    public TopicStamps(LogClient logClient) {
         this.logClient = logClient;
     }
 
     /** Reads the id of a topic before its first record is read. Later calls have no effect. */
-    void remember(String topic) {
+    public void remember(String topic) {
         byTopic.computeIfAbsent(topic, this::read);
     }
 
@@ -48,24 +49,37 @@ final class TopicStamps {
         return new CommitMetadata(metadata.partitionTimeMs(), entries);
     }
 
-    /** Returns true if a committed offset was read from an earlier topic with the same name. */
-    boolean isOfEarlierTopic(TopicPartition partition, long offset, CommitMetadata metadata) {
+    /** Returns the metadata for offsets that have nothing but a stamp. */
+    public Map<TopicPartition, String> metadata(Map<TopicPartition, Long> offsets) {
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        offsets.forEach((partition, offset) -> metadata.put(
+                partition, add(partition, offset, CommitMetadata.NONE).encode()));
+        return metadata;
+    }
+
+    /** Returns the committed offsets of a group, except those that were read from an earlier topic with the same name. */
+    public Map<TopicPartition, Long> valid(String group, Map<TopicPartition, Long> committed) {
+        Map<TopicPartition, Long> valid = new HashMap<>(committed);
+        logClient.committedMetadata(group, committed.keySet()).forEach((partition, metadata) -> {
+            if (isOfEarlierTopic(partition, valid.getOrDefault(partition, 0L), CommitMetadata.decode(metadata))) {
+                log.warn(
+                        "{}: offset {} belongs to an earlier topic with this name", partition, valid.remove(partition));
+            }
+        });
+        return valid;
+    }
+
+    private boolean isOfEarlierTopic(TopicPartition partition, long offset, CommitMetadata metadata) {
         Stamp stamp = byTopic.computeIfAbsent(partition.topic(), this::read);
         Long committed = metadata.emittedMs().get(stamp.name(partition, offset));
         return committed != null && stamp.topicId() != 0 && committed != stamp.topicId();
     }
 
+    /** An unknown id gives 0. */
     private Stamp read(String topic) {
-        return new Stamp(logClient.logId().hashCode(), lowerHalf(logClient.topicId(topic)));
-    }
-
-    /** An embedded log and Kafka's clients write the same id in different formats. An unknown id gives 0. */
-    private static long lowerHalf(String id) {
-        if (id.length() == UUID_CHARS) {
-            return UUID.fromString(id).getLeastSignificantBits();
-        }
-        return id.isEmpty()
-                ? 0
-                : ByteBuffer.wrap(Base64.getUrlDecoder().decode(id)).getLong(Long.BYTES);
+        String id = logClient.topicId(topic);
+        return new Stamp(
+                logClient.logId().hashCode(),
+                id.isEmpty() ? 0 : UUID.fromString(id).getLeastSignificantBits());
     }
 }

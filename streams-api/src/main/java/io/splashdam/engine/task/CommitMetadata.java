@@ -22,7 +22,9 @@ import java.util.TreeMap;
  * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so
  */
 public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
-    private static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
+    /** Metadata without times. */
+    public static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
+
     private static final byte VERSION = 2;
 
     /** Parses metadata. Anything else, such as the empty text of an offset that a tool has set, contains no times. */
