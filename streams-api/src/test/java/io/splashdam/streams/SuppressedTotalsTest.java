@@ -65,7 +65,8 @@ class SuppressedTotalsTest {
         long total = total(
                 builder -> builder.<String, String>table("in")
                         .suppress(Suppressed.untilTimeLimit(
-                                ofMillis(20), BufferConfig.maxRecords(maxRecords).emitEarlyWhenFull()))
+                                ofMillis(20),
+                                BufferConfig.maxRecords(maxRecords).emitEarlyWhenFull()))
                         .mapValues(value -> Long.valueOf(value)),
                 isCached,
                 input);
