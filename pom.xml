@@ -53,8 +53,6 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <kafka.version>4.4.0</kafka.version>
-    <kafka.relocated.version>4.4.0-1</kafka.relocated.version>
-    <kafka.quorum.relocated.version>4.4.0-1</kafka.quorum.relocated.version>
     <kafka.tools.version>4.3.1</kafka.tools.version>
     <!-- The version whose API the relocated jars have, and the newest one whose examples are published. -->
     <kafka.streams.version>4.4.0</kafka.streams.version>
@@ -136,15 +134,6 @@
     <included.groups/>
   </properties>
 
-  <repositories>
-    <repository>
-      <!-- Two artifacts, which come with the checkout: log-broker/kafka-relocated/README.md. -->
-      <id>checkout</id>
-      <url>file:///${maven.multiModuleProjectDirectory}/log-broker/kafka-relocated/repository</url>
-      <snapshots><enabled>false</enabled></snapshots>
-    </repository>
-  </repositories>
-
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -153,7 +142,6 @@
 
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kafka-codec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-quorum-kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId><version>${project.version}</version></dependency>
@@ -165,15 +153,13 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId><version>${project.version}</version></dependency>
 
-      <dependency><groupId>io.splashdam.build</groupId><artifactId>kafka-relocated</artifactId><version>${kafka.relocated.version}</version></dependency>
-      <dependency><groupId>io.splashdam.build</groupId><artifactId>kafka-quorum-relocated</artifactId><version>${kafka.quorum.relocated.version}</version></dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version>
         <exclusions><!-- ours are newer, and there must be one of each native library in a JVM -->
           <exclusion><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><!-- the broker's own classes, as an oracle in tests; of what they bring along, nothing is needed -->
+      <dependency><!-- classes of Kafka's broker, for kraft and for comparisons in tests; their dependencies are not needed -->
         <groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
@@ -271,6 +257,18 @@
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
+        <plugin>
+          <!-- Tests named *IT start brokers or processes, or need the packaged jars. -->
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>${surefire.version}</version>
+          <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+          <configuration>
+            <argLine>${test.jvm.args}</argLine>
+            <forkCount>${test.forks}</forkCount>
+            <groups>${included.groups}</groups>
+            <excludedGroups>${excluded.groups}</excludedGroups>
+            <trimStackTrace>false</trimStackTrace>
+          </configuration>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>${shade.version}</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>${jar.plugin.version}</version>
@@ -309,6 +307,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
         <executions>
@@ -328,15 +327,13 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Installed and published poms have no parent, no repositories and no test dependencies. -->
+        <!-- Installed and published poms have no parent and no test dependencies. -->
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>${flatten.version}</version>
         <configuration>
           <flattenMode>ossrh</flattenMode>
           <flattenedPomFilename>.flattened-pom.xml</flattenedPomFilename>
-          <pomElements><repositories>remove</repositories></pomElements>
         </configuration>
         <executions>
-          <!-- Late, because kafka-codec's pom is written when its jar is packaged. -->
           <execution><id>flatten</id><phase>verify</phase><goals><goal>flatten</goal></goals></execution>
           <execution><id>flatten-clean</id><phase>clean</phase><goals><goal>clean</goal></goals></execution>
         </executions>

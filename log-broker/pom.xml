@@ -11,13 +11,35 @@
   <name>Splashdam :: log-broker</name>
   <modules>
     <module>core</module>
-    <module>kafka-codec</module>
     <module>server</module>
     <module>quorum-kafka</module>
     <module>cli</module>
     <module>junit</module>
     <module>junit-spring</module>
   </modules>
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <!-- Applications bring their own kafka-clients, so server and kraft ship Kafka's classes in another package (ADR 21). -->
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
+          <executions><execution><phase>package</phase><goals><goal>shade</goal></goals></execution></executions>
+          <configuration>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <artifactSet><includes><include>org.apache.kafka:*</include></includes></artifactSet>
+            <!-- The first matching rule applies. -->
+            <relocations>
+              <relocation>
+                <pattern>org.apache.kafka.common.utils.internals.ImplicitLinkedHash</pattern>
+                <shadedPattern>io.splashdam.wire.collection.ImplicitLinkedHash</shadedPattern>
+              </relocation>
+              <relocation><pattern>org.apache.kafka</pattern><shadedPattern>io.splashdam.shaded.kafka</shadedPattern></relocation>
+            </relocations>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
   <profiles>
     <profile>
       <!-- Programs of others that the long tests start in JVMs of their own. -->

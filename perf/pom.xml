@@ -38,8 +38,6 @@
             <goals><goal>build-classpath</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- The jars of kafka-codec and quorum-kafka contain these classes. -->
-              <excludeGroupIds>io.splashdam.build</excludeGroupIds>
               <outputFile>${project.build.directory}/classpath</outputFile>
             </configuration>
           </execution>

@@ -10,8 +10,13 @@
   <name>Splashdam :: log-broker :: quorum-kafka</name>
   <description>The control plane of a cluster: Apache Kafka's Raft client and controller, and a broker's connection to them.</description>
   <dependencies>
-    <!-- Built by ../kafka-relocated/quorum. The packaged jar contains its classes, so nobody else needs this dependency. -->
-    <dependency><groupId>io.splashdam.build</groupId><artifactId>kafka-quorum-relocated</artifactId></dependency>
+    <!-- Optional, because the packaged jar contains relocated copies of their classes. -->
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
@@ -24,7 +29,6 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -36,22 +40,88 @@
         <configuration><forceCreation>true</forceCreation></configuration>
       </plugin>
       <plugin>
+        <!-- The parent has the rules of the relocation. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals><goal>shade</goal></goals>
-            <configuration>
-              <artifactSet><includes><include>io.splashdam.build:kafka-quorum-relocated</include></includes></artifactSet>
-              <filters>
-                <filter>
-                  <artifact>io.splashdam.build:kafka-quorum-relocated</artifact>
-                  <excludes><exclude>META-INF/MANIFEST.MF</exclude><exclude>META-INF/maven/**</exclude></excludes>
-                </filter>
-              </filters>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <filters>
+            <filter>
+              <artifact>org.apache.kafka:kafka-clients</artifact>
+              <!-- The network client and the requests. Nothing here may be in the jar of the module server as well. -->
+              <includes>
+                <include>org/apache/kafka/clients/*.class</include>
+                <include>org/apache/kafka/clients/admin/AlterConfigOp*</include>
+                <include>org/apache/kafka/clients/admin/ConfigEntry*</include>
+                <include>org/apache/kafka/clients/admin/EndpointType*</include>
+                <include>org/apache/kafka/clients/admin/FeatureUpdate*</include>
+                <include>org/apache/kafka/clients/admin/ScramMechanism*</include>
+                <include>org/apache/kafka/common/acl/**</include>
+                <include>org/apache/kafka/common/config/internals/**</include>
+                <include>org/apache/kafka/common/config/provider/**</include>
+                <include>org/apache/kafka/common/feature/**</include>
+                <include>org/apache/kafka/common/internals/**</include>
+                <include>org/apache/kafka/common/memory/**</include>
+                <include>org/apache/kafka/common/metrics/**</include>
+                <include>org/apache/kafka/common/network/**</include>
+                <include>org/apache/kafka/common/quota/**</include>
+                <include>org/apache/kafka/common/replica/**</include>
+                <include>org/apache/kafka/common/requests/**</include>
+                <include>org/apache/kafka/common/resource/**</include>
+                <include>org/apache/kafka/common/security/**</include>
+                <include>org/apache/kafka/common/telemetry/internals/ClientTelemetrySender*</include>
+                <include>org/apache/kafka/server/authorizer/**</include>
+                <include>org/apache/kafka/server/policy/**</include>
+                <include>org/apache/kafka/server/quota/**</include>
+                <include>org/apache/kafka/shaded/org/apache/commons/net/util/SubnetUtils*</include>
+              </includes>
+              <excludes>
+                <exclude>org/apache/kafka/common/network/Send.class</exclude>
+                <exclude>org/apache/kafka/common/network/TransferableChannel.class</exclude>
+                <exclude>org/apache/kafka/common/security/oauthbearer/**</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <artifact>org.apache.kafka:kafka-raft</artifact>
+              <includes>
+                <include>org/apache/kafka/**</include>
+                <include>LICENSE</include>
+                <include>NOTICE</include>
+              </includes>
+            </filter>
+            <filter>
+              <artifact>org.apache.kafka:kafka-metadata</artifact>
+              <includes>
+                <include>org/apache/kafka/**</include>
+              </includes>
+              <excludes>
+                <exclude>org/apache/kafka/**/*JsonConverter*.class</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <artifact>org.apache.kafka:kafka-server-common</artifact>
+              <includes>
+                <include>org/apache/kafka/**</include>
+              </includes>
+              <excludes>
+                <exclude>org/apache/kafka/server/share/**</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <artifact>org.apache.kafka:kafka-storage</artifact>
+              <!-- The Raft client stores the metadata in a log of Kafka. -->
+              <includes>
+                <include>org/apache/kafka/storage/**</include>
+                <include>org/apache/kafka/server/log/remote/storage/RemoteLogManagerConfig*</include>
+                <include>org/apache/kafka/server/log/remote/metadata/storage/generated/ProducerSnapshot*</include>
+              </includes>
+            </filter>
+            <filter>
+              <artifact>org.apache.kafka:kafka-storage-api</artifact>
+              <includes>
+                <include>org/apache/kafka/server/log/remote/storage/RemoteStorageMetrics*</include>
+              </includes>
+            </filter>
+          </filters>
+        </configuration>
       </plugin>
     </plugins>
   </build>

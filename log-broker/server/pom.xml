@@ -15,7 +15,8 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kafka-codec</artifactId></dependency>
+    <!-- Optional, because the packaged jar contains a relocated copy of the protocol messages. -->
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
@@ -37,7 +38,6 @@
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -47,6 +47,47 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <!-- Without this, the next build would take the shaded jar of the previous one as its input. -->
+        <configuration><forceCreation>true</forceCreation></configuration>
+      </plugin>
+      <plugin>
+        <!-- The parent has the rules of the relocation. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <filters>
+            <filter>
+              <artifact>org.apache.kafka:kafka-clients</artifact>
+              <!-- What the generated messages need (found with jdeps). Nothing here logs, measures, opens sockets or needs jose4j. -->
+              <includes>
+                <include>org/apache/kafka/common/*.class</include>
+                <include>org/apache/kafka/common/annotation/**</include>
+                <include>org/apache/kafka/common/compress/**</include>
+                <include>org/apache/kafka/common/config/*.class</include>
+                <include>org/apache/kafka/common/config/types/**</include>
+                <include>org/apache/kafka/common/errors/**</include>
+                <include>org/apache/kafka/common/header/**</include>
+                <include>org/apache/kafka/common/message/**</include>
+                <include>org/apache/kafka/common/network/Send.class</include>
+                <include>org/apache/kafka/common/network/TransferableChannel.class</include>
+                <include>org/apache/kafka/common/protocol/**</include>
+                <include>org/apache/kafka/common/record/**</include>
+                <include>org/apache/kafka/common/utils/**</include>
+                <include>META-INF/LICENSE*</include>
+                <include>META-INF/NOTICE*</include>
+                <include>LICENSE</include>
+                <include>NOTICE</include>
+              </includes>
+              <excludes>
+                <exclude>**/*JsonConverter.class</exclude>
+                <!-- The package wire.collection replaces these two classes. -->
+                <exclude>org/apache/kafka/common/utils/internals/ImplicitLinkedHash*.class</exclude>
+              </excludes>
+            </filter>
+          </filters>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>

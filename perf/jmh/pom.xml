@@ -55,7 +55,6 @@
                 <phase>package</phase>
                 <goals><goal>build-classpath</goal></goals>
                 <configuration>
-                  <excludeGroupIds>io.splashdam.build</excludeGroupIds>
                   <outputFile>${project.build.directory}/classpath</outputFile>
                 </configuration>
               </execution>

@@ -29,8 +29,6 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory><scope>runtime</scope>
       <useProjectArtifact>false</useProjectArtifact>
-      <!-- The jars of kafka-codec and quorum-kafka contain these classes. -->
-      <excludes><exclude>io.splashdam.build:*</exclude></excludes>
     </dependencySet>
   </dependencySets>
 </component>

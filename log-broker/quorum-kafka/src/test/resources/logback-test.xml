@@ -3,7 +3,6 @@
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern></encoder>
   </appender>
-  <logger name="io.splashdam.shaded" level="ERROR"/>
   <logger name="org.apache.kafka" level="ERROR"/>
   <root level="WARN"><appender-ref ref="out"/></root>
 </configuration>

@@ -22,7 +22,6 @@ class StarterProjectTest {
     private static final Map<String, String> INSTALLED = Map.of(
             "splashdam-bom", "bom",
             "splashdam-core", "log-broker/core",
-            "splashdam-kafka-codec", "log-broker/kafka-codec",
             "splashdam-server", "log-broker/server",
             "splashdam-junit", "log-broker/junit",
             "splashdam-state-store", "state-store",

@@ -3,22 +3,23 @@ package io.splashdam.kraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.regex.Pattern;
 import io.splashdam.access.Caller;
 import io.splashdam.access.SampleRequest;
 import io.splashdam.access.SecurityFixtures;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.controller.Topics;
-import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
-import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData;
-import io.splashdam.shaded.kafka.common.message.SaslAuthenticateRequestData;
-import io.splashdam.shaded.kafka.common.message.SaslHandshakeRequestData;
-import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.requests.RequestHeader;
-import io.splashdam.shaded.kafka.common.requests.RequestUtils;
-import io.splashdam.shaded.kafka.common.requests.ResponseHeader;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
 import io.splashdam.wire.ResponseErrors;
 import io.splashdam.wire.SupportedApis;
 import java.io.DataInputStream;
@@ -125,21 +126,28 @@ class ClusterAuthorizationTest {
             for (var each : listed) {
                 ApiKeys api = ApiKeys.forId(each.apiKey());
                 var sample = new SampleRequest(
-                        org.apache.kafka.common.protocol.ApiKeys.forId(api.id), "orders", Uuid.ONE_UUID, "g", "t");
+                        api, "orders", Uuid.ONE_UUID, "g", "t");
                 for (short version = each.minVersion();
                         isChecked.test(api) && version <= each.maxVersion();
                         version++) {
                     ApiMessage request = api.messageType.newRequest();
                     request.read(new ByteBufferAccessor(sample.encode(version)), version);
-                    List<ErrorCode> errors = new ArrayList<>();
-                    ResponseErrors.visit(exchange(socket, request, version), code -> errors.add(ErrorCode.of(code)));
-                    assertThat(errors)
+                    assertThat(errorsOf(exchange(socket, request, version)))
                             .as("%s v%s", api, version)
                             .isNotEmpty()
                             .allMatch(error -> error.name().endsWith("AUTHORIZATION_FAILED"));
                 }
             }
         }
+    }
+
+    /** The messages have no common interface for their error codes, but all print them alike. */
+    private static List<ErrorCode> errorsOf(ApiMessage response) {
+        return Pattern.compile("\\berrorCode=(-?[1-9]\\d*)")
+                .matcher(response.toString())
+                .results()
+                .map(code -> ErrorCode.of(Short.parseShort(code.group(1))))
+                .toList();
     }
 
     private static ApiMessage exchange(Socket socket, ApiMessage request, int version) throws IOException {

@@ -13,7 +13,7 @@ import io.splashdam.controller.NewUsers;
 import io.splashdam.kraft.rpc.BlockingConnection;
 import io.splashdam.login.ClientSecurity;
 import io.splashdam.login.NodeAuthentication;
-import io.splashdam.shaded.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
 import io.splashdam.tls.CertificateAuthority;
 import java.io.EOFException;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicPartition;
 import io.splashdam.coordinator.ShardPartitioner;
 import io.splashdam.coordinator.transaction.AddPartitionsRequest;
-import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnRequestData;
-import io.splashdam.shaded.kafka.common.message.AddOffsetsToTxnResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 

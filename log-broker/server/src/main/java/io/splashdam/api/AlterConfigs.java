@@ -2,12 +2,12 @@ package io.splashdam.api;
 
 import io.splashdam.access.Permissions;
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData;
-import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
-import io.splashdam.shaded.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
-import io.splashdam.shaded.kafka.common.message.AlterConfigsResponseData;
-import io.splashdam.shaded.kafka.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
+import org.apache.kafka.common.message.AlterConfigsResponseData.AlterConfigsResourceResponse;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ClusterImage;
-import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import io.splashdam.wire.ApiVersionsResponse;
 import io.splashdam.wire.SupportedApis;
 import java.util.concurrent.CompletionStage;

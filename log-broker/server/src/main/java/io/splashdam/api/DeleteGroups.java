@@ -2,10 +2,10 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.AclOperation;
-import io.splashdam.shaded.kafka.common.message.DeleteGroupsRequestData;
-import io.splashdam.shaded.kafka.common.message.DeleteGroupsResponseData;
-import io.splashdam.shaded.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

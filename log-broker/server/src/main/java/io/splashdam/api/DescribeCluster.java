@@ -2,10 +2,10 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.Node;
-import io.splashdam.shaded.kafka.common.message.DescribeClusterRequestData;
-import io.splashdam.shaded.kafka.common.message.DescribeClusterResponseData;
-import io.splashdam.shaded.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -5,11 +5,11 @@ import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.GroupDescription;
 import io.splashdam.coordinator.group.GroupDescription.DescribedMember;
-import io.splashdam.shaded.kafka.common.message.DescribeGroupsRequestData;
-import io.splashdam.shaded.kafka.common.message.DescribeGroupsResponseData;
-import io.splashdam.shaded.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
-import io.splashdam.shaded.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

@@ -2,13 +2,13 @@ package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.TopicImage;
-import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData;
-import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
-import io.splashdam.shaded.kafka.common.message.ElectLeadersRequestData.TopicPartitionsCollection;
-import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData;
-import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData.PartitionResult;
-import io.splashdam.shaded.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
+import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitionsCollection;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.ElectLeadersResponseData.PartitionResult;
+import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -3,9 +3,9 @@ package io.splashdam.api;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.transaction.EndTransactionRequest;
-import io.splashdam.shaded.kafka.common.message.EndTxnRequestData;
-import io.splashdam.shaded.kafka.common.message.EndTxnResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
 
 /**

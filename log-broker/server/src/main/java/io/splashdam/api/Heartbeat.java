@@ -3,9 +3,9 @@ package io.splashdam.api;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.coordinator.group.classic.HeartbeatRequest;
-import io.splashdam.shaded.kafka.common.message.HeartbeatRequestData;
-import io.splashdam.shaded.kafka.common.message.HeartbeatResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
 
 /**

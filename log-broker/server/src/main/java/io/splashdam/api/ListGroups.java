@@ -4,10 +4,10 @@ import io.splashdam.access.Permissions;
 import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.coordinator.group.ListGroupsResponse;
-import io.splashdam.shaded.kafka.common.message.ListGroupsRequestData;
-import io.splashdam.shaded.kafka.common.message.ListGroupsResponseData;
-import io.splashdam.shaded.kafka.common.message.ListGroupsResponseData.ListedGroup;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 

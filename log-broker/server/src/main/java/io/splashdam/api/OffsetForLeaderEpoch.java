@@ -5,13 +5,13 @@ import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.security.AclOperation;
 import io.splashdam.log.EpochEnd;
 import io.splashdam.partition.Partition;
-import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
-import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
-import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
-import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochResponseData;
-import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
-import io.splashdam.shaded.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
 
 /**

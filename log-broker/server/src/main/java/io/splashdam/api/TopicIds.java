@@ -1,6 +1,6 @@
 package io.splashdam.api;
 
-import io.splashdam.shaded.kafka.common.Uuid;
+import org.apache.kafka.common.Uuid;
 import java.util.UUID;
 
 /** Converts topic ids between {@link UUID} and Kafka's {@link Uuid}. */

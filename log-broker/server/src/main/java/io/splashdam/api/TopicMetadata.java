@@ -3,8 +3,8 @@ package io.splashdam.api;
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
-import io.splashdam.shaded.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
-import io.splashdam.shaded.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import java.util.List;
 
 /** Describes an existing topic and its partitions in a response to {@link Metadata}. */

@@ -1,10 +1,10 @@
 package io.splashdam.api;
 
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.shaded.kafka.common.message.SaslAuthenticateResponseData;
-import io.splashdam.shaded.kafka.common.message.SaslHandshakeRequestData;
-import io.splashdam.shaded.kafka.common.message.SaslHandshakeResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
 
 /**

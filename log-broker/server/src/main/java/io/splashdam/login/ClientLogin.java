@@ -1,19 +1,26 @@
 package io.splashdam.login;
 
+import io.splashdam.outgoing.OutgoingRequest;
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import io.splashdam.config.NodeLogin;
 import io.splashdam.sasl.ClientExchange;
-import io.splashdam.shaded.kafka.common.message.SaslAuthenticateRequestData;
-import io.splashdam.shaded.kafka.common.message.SaslAuthenticateResponseData;
-import io.splashdam.shaded.kafka.common.message.SaslHandshakeRequestData;
-import io.splashdam.shaded.kafka.common.message.SaslHandshakeResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Produces the requests with which this node logs in on one connection. The caller sends them. Not thread-safe. */
+/**
+ * Produces the requests with which this node logs in on one connection. The caller sends them. Not thread-safe.
+ *
+ * <p>Other modules use the methods with frames, because Kafka's classes have other names in the packaged jar.
+ */
 public final class ClientLogin {
     /** The version of SaslHandshake and SaslAuthenticate, which Kafka supports since 2.2. */
     public static final short VERSION = 1;
@@ -22,6 +29,7 @@ public final class ClientLogin {
 
     private final NodeLogin login;
     private final ClientExchange exchange;
+    private @Nullable OutgoingRequest framed;
     private long lifetimeMs;
 
     ClientLogin(NodeLogin login) {
@@ -59,6 +67,33 @@ public final class ClientLogin {
         return message == null
                 ? null
                 : new SaslAuthenticateRequestData().setAuthBytes(message.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the first request with its header, but without a length prefix. */
+    public ByteBuffer firstFrame() {
+        return frame(first());
+    }
+
+    /**
+     * Like {@link #next}, for the response to the last frame.
+     *
+     * @throws ProtocolException if the login has failed, or the response is malformed
+     */
+    public @Nullable ByteBuffer nextFrame(ByteBuffer response) throws ProtocolException {
+        OutgoingRequest request = Objects.requireNonNull(framed);
+        ApiMessage decoded;
+        try {
+            decoded = request.decodeResponse(response);
+        } catch (RuntimeException e) {
+            throw new ProtocolException("its response is not valid in Kafka's protocol");
+        }
+        ApiMessage next = next(decoded);
+        return next == null ? null : frame(next);
+    }
+
+    private ByteBuffer frame(ApiMessage request) {
+        framed = new OutgoingRequest(request, VERSION, 0);
+        return framed.encode("splashdam");
     }
 
     /** Returns the time after which a completed login must be repeated before the next request. It may be centuries. */

@@ -1,11 +1,11 @@
 package io.splashdam.outgoing;
 
-import io.splashdam.shaded.kafka.common.message.ApiMessageType;
-import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
-import io.splashdam.shaded.kafka.common.message.ResponseHeaderData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import java.nio.ByteBuffer;
 
 /**

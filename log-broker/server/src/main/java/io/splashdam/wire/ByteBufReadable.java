@@ -1,7 +1,7 @@
 package io.splashdam.wire;
 
 import io.netty.buffer.ByteBuf;
-import io.splashdam.shaded.kafka.common.protocol.Readable;
+import org.apache.kafka.common.protocol.Readable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package io.splashdam.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.splashdam.cluster.ErrorCode;
-import io.splashdam.shaded.kafka.common.protocol.Writable;
+import org.apache.kafka.common.protocol.Writable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

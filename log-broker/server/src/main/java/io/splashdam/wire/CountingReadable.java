@@ -1,6 +1,6 @@
 package io.splashdam.wire;
 
-import io.splashdam.shaded.kafka.common.protocol.Readable;
+import org.apache.kafka.common.protocol.Readable;
 import java.nio.ByteBuffer;
 
 /**

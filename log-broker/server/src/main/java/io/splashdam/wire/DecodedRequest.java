@@ -1,6 +1,6 @@
 package io.splashdam.wire;
 
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Represents the result of decoding a frame. */
 public sealed interface DecodedRequest {

@@ -2,7 +2,7 @@ package io.splashdam.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.splashdam.net.Frame;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Decodes frames to requests. Thread-safe. */
 public final class RequestDecoder {

@@ -1,9 +1,9 @@
 package io.splashdam.wire;
 
 import io.splashdam.net.Payload;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.MessageSizeAccumulator;
-import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.MessageSizeAccumulator;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
 /**
  * Encodes responses of the codec's generated classes. Calculates the size first, so that the buffer never has to grow.

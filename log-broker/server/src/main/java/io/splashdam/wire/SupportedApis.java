@@ -1,7 +1,7 @@
 package io.splashdam.wire;
 
-import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData.ApiVersion;
-import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.splashdam.wire;
 
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import java.util.Optional;
 
 /** Reads and writes tagged fields that are not part of Kafka's schemas (KIP-482). Stateless. */

@@ -1,6 +1,6 @@
 package io.splashdam.wire;
 
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Sets the throttle time of generated responses, which have no common interface for it. */
 public final class ThrottleTime {

@@ -109,7 +109,7 @@ class QuotaEnforcementTest {
     @Test
     void throttleTimeCanBeEncodedInEveryVersion() {
         for (short key : SupportedApis.ALL.keys()) {
-            var api = io.splashdam.shaded.kafka.common.message.ApiMessageType.fromApiKey(key);
+            var api = org.apache.kafka.common.message.ApiMessageType.fromApiKey(key);
             for (short version = api.lowestSupportedVersion(); SupportedApis.ALL.isSupported(key, version); version++) {
                 var response = api.newResponse();
                 ThrottleTime.set(response, 1);

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.splashdam.shaded.kafka.common.message.ApiMessageType;
-import io.splashdam.shaded.kafka.common.message.RequestHeaderData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.splashdam.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.shaded.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.message.ApiMessageType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

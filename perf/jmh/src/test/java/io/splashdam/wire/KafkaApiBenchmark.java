@@ -1,7 +1,7 @@
 package io.splashdam.wire;
 
 import io.splashdam.perf.jmh.FirstCall;
-import io.splashdam.shaded.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.message.ApiMessageType;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /** Looks up the first API after a start. */

@@ -15,6 +15,11 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.splashdam");
     private final @Nullable Level levelBefore = logger.getLevel();
 
+    /** Kafka's classes also log failed requests as errors. */
+    private final Logger kafka = (Logger) LoggerFactory.getLogger("org.apache.kafka");
+
+    private final @Nullable Level kafkaLevelBefore = kafka.getLevel();
+
     LoggedErrors() {
         boolean isTracing = Boolean.getBoolean("simulation.trace");
         FIRST.remove();
@@ -22,6 +27,7 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
         logger.addAppender(this);
         logger.setAdditive(isTracing);
         logger.setLevel(isTracing ? Level.INFO : Level.ERROR);
+        kafka.setLevel(isTracing ? Level.INFO : Level.OFF);
     }
 
     /** Returns the first error of this thread since the last call, or null. */
@@ -33,9 +39,7 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
 
     @Override
     protected void append(ILoggingEvent event) {
-        // Kafka's classes also log failed requests as errors.
-        boolean isOurs = !event.getLoggerName().startsWith("io.splashdam.shaded.");
-        if (isOurs && event.getLevel().equals(Level.ERROR) && FIRST.get() == null) {
+        if (event.getLevel().equals(Level.ERROR) && FIRST.get() == null) {
             FIRST.set(event.getFormattedMessage() + "\n" + ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
     }
@@ -45,5 +49,6 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
         logger.detachAppender(this);
         logger.setAdditive(true);
         logger.setLevel(levelBefore);
+        kafka.setLevel(kafkaLevelBefore);
     }
 }

@@ -9,12 +9,12 @@ import io.splashdam.config.AuthorizerConfig;
 import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.LatestImage;
 import io.splashdam.observe.EventLine;
-import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.requests.AbstractResponse;
-import io.splashdam.shaded.kafka.common.requests.ApiError;
-import io.splashdam.shaded.kafka.image.MetadataImage;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 
 /** Authorizes the requests of the controller listener, with the ACLs that this node has replayed. Thread-safe. */

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.shaded.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,23 +1,23 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.kraft.raft.RaftNode;
-import io.splashdam.shaded.kafka.clients.admin.EndpointType;
-import io.splashdam.shaded.kafka.common.Node;
-import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatRequestData;
-import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatResponseData;
-import io.splashdam.shaded.kafka.common.message.BrokerRegistrationRequestData;
-import io.splashdam.shaded.kafka.common.message.BrokerRegistrationResponseData;
-import io.splashdam.shaded.kafka.common.message.ControllerRegistrationRequestData;
-import io.splashdam.shaded.kafka.common.message.ControllerRegistrationResponseData;
-import io.splashdam.shaded.kafka.common.message.DescribeClusterRequestData;
-import io.splashdam.shaded.kafka.common.message.DescribeClusterResponseData;
-import io.splashdam.shaded.kafka.common.message.UnregisterBrokerRequestData;
-import io.splashdam.shaded.kafka.common.message.UnregisterBrokerResponseData;
-import io.splashdam.shaded.kafka.common.message.UnregisterControllerRequestData;
-import io.splashdam.shaded.kafka.common.message.UnregisterControllerResponseData;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.controller.BrokerSessions;
-import io.splashdam.shaded.kafka.controller.QuorumController;
+import org.apache.kafka.clients.admin.EndpointType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.message.BrokerRegistrationRequestData;
+import org.apache.kafka.common.message.BrokerRegistrationResponseData;
+import org.apache.kafka.common.message.ControllerRegistrationRequestData;
+import org.apache.kafka.common.message.ControllerRegistrationResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerResponseData;
+import org.apache.kafka.common.message.UnregisterControllerRequestData;
+import org.apache.kafka.common.message.UnregisterControllerResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.controller.BrokerSessions;
+import org.apache.kafka.controller.QuorumController;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles the requests that register, describe and remove brokers (KIP-631) and controllers (KIP-919). */

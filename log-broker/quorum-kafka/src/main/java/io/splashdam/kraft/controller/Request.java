@@ -2,13 +2,13 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.access.Caller;
 import io.splashdam.net.Connection;
-import io.splashdam.shaded.kafka.common.errors.UnsupportedVersionException;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.requests.AbstractRequest;
-import io.splashdam.shaded.kafka.common.requests.RequestHeader;
-import io.splashdam.shaded.kafka.controller.ControllerRequestContext;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.controller.ControllerRequestContext;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

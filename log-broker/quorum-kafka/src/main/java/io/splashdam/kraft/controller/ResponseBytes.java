@@ -1,10 +1,10 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.shaded.kafka.common.network.Send;
-import io.splashdam.shaded.kafka.common.network.TransferableChannel;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.SendBuilder;
-import io.splashdam.shaded.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.network.Send;
+import org.apache.kafka.common.network.TransferableChannel;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.SendBuilder;
+import org.apache.kafka.common.requests.RequestHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

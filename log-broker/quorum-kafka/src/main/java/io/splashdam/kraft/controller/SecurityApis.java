@@ -1,17 +1,17 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.cluster.security.ResourceType;
-import io.splashdam.shaded.kafka.common.message.AlterClientQuotasResponseData;
-import io.splashdam.shaded.kafka.common.message.CreateAclsRequestData;
-import io.splashdam.shaded.kafka.common.message.CreateAclsResponseData;
-import io.splashdam.shaded.kafka.common.message.DeleteAclsResponseData;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.requests.AlterClientQuotasRequest;
-import io.splashdam.shaded.kafka.common.requests.ApiError;
-import io.splashdam.shaded.kafka.common.requests.CreateAclsRequest;
-import io.splashdam.shaded.kafka.common.requests.DeleteAclsRequest;
-import io.splashdam.shaded.kafka.common.requests.DeleteAclsResponse;
-import io.splashdam.shaded.kafka.controller.Controller;
+import org.apache.kafka.common.message.AlterClientQuotasResponseData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AlterClientQuotasRequest;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.CreateAclsRequest;
+import org.apache.kafka.common.requests.DeleteAclsRequest;
+import org.apache.kafka.common.requests.DeleteAclsResponse;
+import org.apache.kafka.controller.Controller;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

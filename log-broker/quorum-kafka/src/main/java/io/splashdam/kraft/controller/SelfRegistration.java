@@ -5,11 +5,11 @@ import io.splashdam.config.SecurityProtocol;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.ControllerChannel;
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.common.message.ControllerRegistrationRequestData;
-import io.splashdam.shaded.kafka.common.message.ControllerRegistrationResponseData;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.requests.ControllerRegistrationRequest;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ControllerRegistrationRequestData;
+import org.apache.kafka.common.message.ControllerRegistrationResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ControllerRegistrationRequest;
 
 /** Registers the address and the features of this controller (KIP-919). Features can only be changed when all have done so. */
 public final class SelfRegistration {

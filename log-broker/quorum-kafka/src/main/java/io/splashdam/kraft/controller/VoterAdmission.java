@@ -2,10 +2,10 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.ControllerChannel;
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.common.internals.Topic;
-import io.splashdam.shaded.kafka.common.message.DescribeQuorumResponseData;
-import io.splashdam.shaded.kafka.common.requests.DescribeQuorumRequest;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 

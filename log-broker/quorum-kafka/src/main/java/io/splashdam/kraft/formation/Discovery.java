@@ -6,7 +6,7 @@ import io.splashdam.failure.FailureText;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.BlockingConnection;
 import io.splashdam.login.ClientSecurity;
-import io.splashdam.shaded.kafka.common.Uuid;
+import org.apache.kafka.common.Uuid;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;

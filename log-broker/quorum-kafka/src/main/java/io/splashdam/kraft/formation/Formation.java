@@ -1,7 +1,7 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.config.Endpoint;
-import io.splashdam.shaded.kafka.common.Uuid;
+import org.apache.kafka.common.Uuid;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

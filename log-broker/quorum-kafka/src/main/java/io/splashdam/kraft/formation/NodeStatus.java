@@ -1,7 +1,7 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData;
-import io.splashdam.shaded.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
-import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatRequestData;
-import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatResponseData;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Decides the heartbeats of a registered broker. Pure, and not thread-safe.

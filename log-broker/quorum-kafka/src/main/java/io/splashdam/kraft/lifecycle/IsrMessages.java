@@ -2,10 +2,10 @@ package io.splashdam.kraft.lifecycle;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.replication.IsrChange;
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.common.message.AlterPartitionRequestData;
-import io.splashdam.shaded.kafka.common.message.AlterPartitionResponseData;
-import io.splashdam.shaded.kafka.metadata.LeaderRecoveryState;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.metadata.LeaderRecoveryState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

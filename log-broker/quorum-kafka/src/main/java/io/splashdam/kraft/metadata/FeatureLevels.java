@@ -1,12 +1,12 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.shaded.kafka.controller.QuorumFeatures;
-import io.splashdam.shaded.kafka.image.FeaturesImage;
-import io.splashdam.shaded.kafka.metadata.VersionRange;
-import io.splashdam.shaded.kafka.metadata.bootstrap.BootstrapMetadata;
-import io.splashdam.shaded.kafka.server.common.Feature;
-import io.splashdam.shaded.kafka.server.common.KRaftVersion;
-import io.splashdam.shaded.kafka.server.common.MetadataVersion;
+import org.apache.kafka.controller.QuorumFeatures;
+import org.apache.kafka.image.FeaturesImage;
+import org.apache.kafka.metadata.VersionRange;
+import org.apache.kafka.metadata.bootstrap.BootstrapMetadata;
+import org.apache.kafka.server.common.Feature;
+import org.apache.kafka.server.common.KRaftVersion;
+import org.apache.kafka.server.common.MetadataVersion;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -9,14 +9,14 @@ import io.splashdam.cluster.PartitionImage;
 import io.splashdam.cluster.TopicImage;
 import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.config.BrokerConfig;
-import io.splashdam.shaded.kafka.common.config.ConfigResource;
-import io.splashdam.shaded.kafka.image.FeaturesImage;
-import io.splashdam.shaded.kafka.image.MetadataImage;
-import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
-import io.splashdam.shaded.kafka.metadata.PartitionRegistration;
-import io.splashdam.shaded.kafka.metadata.Replicas;
-import io.splashdam.shaded.kafka.server.common.Feature;
-import io.splashdam.shaded.kafka.server.common.KRaftVersion;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.image.FeaturesImage;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
+import org.apache.kafka.server.common.Feature;
+import org.apache.kafka.server.common.KRaftVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -87,7 +87,7 @@ public final class ImageConverter {
         return result;
     }
 
-    private TopicImage topic(io.splashdam.shaded.kafka.image.TopicImage topic) {
+    private TopicImage topic(org.apache.kafka.image.TopicImage topic) {
         UUID id = new UUID(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
         TopicImage before = result.topic(id);
         var old = source.topics().getTopic(topic.id());

@@ -5,11 +5,11 @@ import io.splashdam.cluster.security.QuotaEntity;
 import io.splashdam.cluster.security.ScramCredential;
 import io.splashdam.cluster.security.ScramMechanism;
 import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.common.metadata.AccessControlEntryRecord;
-import io.splashdam.shaded.kafka.common.metadata.ClientQuotaRecord;
-import io.splashdam.shaded.kafka.common.metadata.UserScramCredentialRecord;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.AccessControlEntryRecord;
+import org.apache.kafka.common.metadata.ClientQuotaRecord;
+import org.apache.kafka.common.metadata.UserScramCredentialRecord;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.ArrayList;
 import java.util.List;
 

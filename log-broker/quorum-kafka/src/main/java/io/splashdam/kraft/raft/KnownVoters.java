@@ -3,7 +3,7 @@ package io.splashdam.kraft.raft;
 import io.splashdam.config.Endpoint;
 import io.splashdam.failure.FailureText;
 import io.splashdam.kraft.formation.QuorumDirectory;
-import io.splashdam.shaded.kafka.common.Node;
+import org.apache.kafka.common.Node;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

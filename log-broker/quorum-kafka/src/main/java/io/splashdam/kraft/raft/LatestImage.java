@@ -1,11 +1,11 @@
 package io.splashdam.kraft.raft;
 
 import io.splashdam.observe.EventLine;
-import io.splashdam.shaded.kafka.image.MetadataDelta;
-import io.splashdam.shaded.kafka.image.MetadataImage;
-import io.splashdam.shaded.kafka.image.loader.LoaderManifest;
-import io.splashdam.shaded.kafka.image.publisher.MetadataPublisher;
-import io.splashdam.shaded.kafka.raft.LeaderAndEpoch;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.loader.LoaderManifest;
+import org.apache.kafka.image.publisher.MetadataPublisher;
+import org.apache.kafka.raft.LeaderAndEpoch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

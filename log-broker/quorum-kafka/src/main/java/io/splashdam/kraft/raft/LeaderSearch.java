@@ -1,10 +1,10 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.shaded.kafka.common.Node;
-import io.splashdam.shaded.kafka.common.network.ListenerName;
-import io.splashdam.shaded.kafka.raft.NetworkChannel;
-import io.splashdam.shaded.kafka.raft.RaftRequest;
-import io.splashdam.shaded.kafka.raft.RaftResponse;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.raft.NetworkChannel;
+import org.apache.kafka.raft.RaftRequest;
+import org.apache.kafka.raft.RaftResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

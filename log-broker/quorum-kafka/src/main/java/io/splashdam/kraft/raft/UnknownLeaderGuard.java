@@ -1,16 +1,16 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.shaded.kafka.common.message.EndQuorumEpochRequestData;
-import io.splashdam.shaded.kafka.common.message.EndQuorumEpochResponseData;
-import io.splashdam.shaded.kafka.common.network.ListenerName;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.raft.ElectionState;
-import io.splashdam.shaded.kafka.raft.KafkaRaftClient;
-import io.splashdam.shaded.kafka.raft.QuorumStateStore;
-import io.splashdam.shaded.kafka.raft.RaftRequest;
-import io.splashdam.shaded.kafka.raft.RaftResponse;
-import io.splashdam.shaded.kafka.server.common.KRaftVersion;
+import org.apache.kafka.common.message.EndQuorumEpochRequestData;
+import org.apache.kafka.common.message.EndQuorumEpochResponseData;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.ElectionState;
+import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.QuorumStateStore;
+import org.apache.kafka.raft.RaftRequest;
+import org.apache.kafka.raft.RaftResponse;
+import org.apache.kafka.server.common.KRaftVersion;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;

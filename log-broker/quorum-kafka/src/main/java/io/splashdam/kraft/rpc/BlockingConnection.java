@@ -4,13 +4,13 @@ import io.splashdam.config.Endpoint;
 import io.splashdam.failure.FailureText;
 import io.splashdam.login.ClientLogin;
 import io.splashdam.login.ClientSecurity;
-import io.splashdam.shaded.kafka.common.message.ApiVersionsRequestData;
-import io.splashdam.shaded.kafka.common.message.ApiVersionsResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.requests.AbstractResponse;
-import io.splashdam.shaded.kafka.common.requests.RequestHeader;
-import io.splashdam.shaded.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
 import io.splashdam.tls.TlsContexts;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -60,9 +60,9 @@ public final class BlockingConnection implements AutoCloseable {
 
     private void logIn(@Nullable ClientLogin login) throws IOException {
         if (login != null) {
-            ApiMessage request = login.first();
+            ByteBuffer request = login.firstFrame();
             while (request != null) {
-                request = login.next(exchange(request, ClientLogin.VERSION));
+                request = login.nextFrame(exchange(request));
             }
         }
     }
@@ -98,15 +98,19 @@ public final class BlockingConnection implements AutoCloseable {
 
     private ApiMessage exchange(ApiMessage request, short version) throws IOException {
         var header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "splashdam", 0);
-        ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, version);
-        byte[] frame = new byte[Integer.BYTES + bytes.remaining()];
-        ByteBuffer.wrap(frame).putInt(bytes.remaining()).put(bytes);
-        socket.getOutputStream().write(frame);
+        ByteBuffer response = exchange(RequestUtils.serialize(header.data(), header.headerVersion(), request, version));
         try {
-            return AbstractResponse.parseResponse(readFrame(), header).data();
+            return AbstractResponse.parseResponse(response, header).data();
         } catch (RuntimeException e) {
             throw new ProtocolException("its response is not valid in Kafka's protocol");
         }
+    }
+
+    private ByteBuffer exchange(ByteBuffer request) throws IOException {
+        byte[] frame = new byte[Integer.BYTES + request.remaining()];
+        ByteBuffer.wrap(frame).putInt(request.remaining()).put(request);
+        socket.getOutputStream().write(frame);
+        return readFrame();
     }
 
     private ByteBuffer readFrame() throws IOException {

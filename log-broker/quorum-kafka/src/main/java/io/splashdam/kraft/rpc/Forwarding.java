@@ -1,16 +1,16 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.access.Caller;
-import io.splashdam.shaded.kafka.common.message.EnvelopeRequestData;
-import io.splashdam.shaded.kafka.common.message.EnvelopeResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ByteBufferAccessor;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.requests.AbstractRequest;
-import io.splashdam.shaded.kafka.common.requests.EnvelopeRequest;
-import io.splashdam.shaded.kafka.common.requests.RequestHeader;
-import io.splashdam.shaded.kafka.common.requests.RequestUtils;
-import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipal;
-import io.splashdam.shaded.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
+import org.apache.kafka.common.message.EnvelopeRequestData;
+import org.apache.kafka.common.message.EnvelopeResponseData;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.EnvelopeRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.config.Endpoint;
-import io.splashdam.shaded.kafka.common.Node;
+import org.apache.kafka.common.Node;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

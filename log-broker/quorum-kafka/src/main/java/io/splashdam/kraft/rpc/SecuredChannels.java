@@ -1,27 +1,29 @@
 package io.splashdam.kraft.rpc;
 
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.network.ByteBufferSend;
 import io.splashdam.login.ClientLogin;
 import io.splashdam.login.ClientSecurity;
-import io.splashdam.shaded.kafka.common.KafkaException;
-import io.splashdam.shaded.kafka.common.memory.MemoryPool;
-import io.splashdam.shaded.kafka.common.network.Authenticator;
-import io.splashdam.shaded.kafka.common.network.ChannelBuilder;
-import io.splashdam.shaded.kafka.common.network.ChannelMetadataRegistry;
-import io.splashdam.shaded.kafka.common.network.KafkaChannel;
-import io.splashdam.shaded.kafka.common.network.NetworkReceive;
-import io.splashdam.shaded.kafka.common.network.PlaintextTransportLayer;
-import io.splashdam.shaded.kafka.common.network.ReauthenticationContext;
-import io.splashdam.shaded.kafka.common.network.Send;
-import io.splashdam.shaded.kafka.common.network.SslTransportLayer;
-import io.splashdam.shaded.kafka.common.network.TransportLayer;
-import io.splashdam.shaded.kafka.common.protocol.ApiKeys;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.SendBuilder;
-import io.splashdam.shaded.kafka.common.requests.AbstractResponse;
-import io.splashdam.shaded.kafka.common.requests.RequestHeader;
-import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipal;
-import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipalSerde;
-import io.splashdam.shaded.kafka.common.utils.Time;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.memory.MemoryPool;
+import org.apache.kafka.common.network.Authenticator;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.ChannelMetadataRegistry;
+import org.apache.kafka.common.network.KafkaChannel;
+import org.apache.kafka.common.network.NetworkReceive;
+import org.apache.kafka.common.network.PlaintextTransportLayer;
+import org.apache.kafka.common.network.ReauthenticationContext;
+import org.apache.kafka.common.network.Send;
+import org.apache.kafka.common.network.SslTransportLayer;
+import org.apache.kafka.common.network.TransportLayer;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.SendBuilder;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
+import org.apache.kafka.common.utils.Time;
 import io.splashdam.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -68,28 +70,22 @@ record SecuredChannels(ClientSecurity security) implements ChannelBuilder {
         private @Nullable Call call;
         private @Nullable Long repeatAtNs;
 
-        private record Call(RequestHeader header, Send request, NetworkReceive response) {
-            static Call of(ApiMessage request) {
-                var header = new RequestHeader(ApiKeys.forId(request.apiKey()), ClientLogin.VERSION, "splashdam", 0);
-                return new Call(
-                        header,
-                        SendBuilder.buildRequestSend(header, request),
-                        new NetworkReceive(MAX_RESPONSE_BYTES, ""));
+        private record Call(Send request, NetworkReceive response) {
+            static Call of(ByteBuffer request) {
+                return new Call(ByteBufferSend.sizePrefixed(request), new NetworkReceive(MAX_RESPONSE_BYTES, ""));
             }
         }
 
         Login(TransportLayer transport, @Nullable ClientLogin login) {
             this.transport = transport;
             this.login = login;
-            call = login == null ? null : Call.of(login.first());
+            call = login == null ? null : Call.of(login.firstFrame());
         }
 
         @Override
         public void authenticate() throws IOException {
             while (login != null && call != null && advance(call)) {
-                ApiMessage next = login.next(
-                        AbstractResponse.parseResponse(call.response().payload().rewind(), call.header())
-                                .data());
+                ByteBuffer next = login.nextFrame(call.response().payload().rewind());
                 call = next == null ? null : Call.of(next);
                 repeatAtNs = Time.SYSTEM.nanoseconds() + login.validForNs();
             }

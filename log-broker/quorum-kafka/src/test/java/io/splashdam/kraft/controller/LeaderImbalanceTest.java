@@ -2,7 +2,7 @@ package io.splashdam.kraft.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.shaded.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class LeaderImbalanceTest {

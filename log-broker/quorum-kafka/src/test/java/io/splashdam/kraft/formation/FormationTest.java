@@ -8,7 +8,7 @@ import io.splashdam.kraft.formation.Formation.Refuse;
 import io.splashdam.kraft.formation.Formation.Step;
 import io.splashdam.kraft.formation.Formation.Store;
 import io.splashdam.kraft.formation.Formation.Wait;
-import io.splashdam.shaded.kafka.common.Uuid;
+import org.apache.kafka.common.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.splashdam.kraft.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.shaded.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.junit.jupiter.api.Test;
 
 class BrokerLifecycleTest {

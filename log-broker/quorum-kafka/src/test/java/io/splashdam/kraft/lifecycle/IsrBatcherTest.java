@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.ErrorCode;
 import io.splashdam.replication.IsrChange;
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.common.message.AlterPartitionRequestData;
-import io.splashdam.shaded.kafka.common.message.AlterPartitionResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.protocol.Errors;
-import io.splashdam.shaded.kafka.common.requests.AlterPartitionRequest;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AlterPartitionRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -2,8 +2,8 @@ package io.splashdam.kraft.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.shaded.kafka.common.message.AllocateProducerIdsResponseData;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -11,17 +11,17 @@ import io.splashdam.cluster.security.ResourceType;
 import io.splashdam.cluster.security.SecurityImage;
 import io.splashdam.config.AuthorizerConfig;
 import io.splashdam.config.IpLiteral;
-import io.splashdam.shaded.kafka.common.metrics.Metrics;
-import io.splashdam.shaded.kafka.common.metrics.internals.PluginMetricsImpl;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.common.requests.RequestContext;
-import io.splashdam.shaded.kafka.common.resource.PatternType;
-import io.splashdam.shaded.kafka.common.resource.ResourcePattern;
-import io.splashdam.shaded.kafka.common.security.auth.KafkaPrincipal;
-import io.splashdam.shaded.kafka.image.MetadataImage;
-import io.splashdam.shaded.kafka.metadata.authorizer.StandardAuthorizer;
-import io.splashdam.shaded.kafka.server.authorizer.Action;
-import io.splashdam.shaded.kafka.server.authorizer.AuthorizationResult;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
+import org.apache.kafka.server.authorizer.Action;
+import org.apache.kafka.server.authorizer.AuthorizationResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
@@ -97,12 +97,12 @@ class AuthorizerOracleTest {
         ResourceType type = any(TYPES);
         String name = any(NAMES);
         var resource = new ResourcePattern(
-                io.splashdam.shaded.kafka.common.resource.ResourceType.fromCode(type.code()),
+                org.apache.kafka.common.resource.ResourceType.fromCode(type.code()),
                 name,
                 PatternType.LITERAL);
         for (AclOperation operation : EnumSet.complementOf(EnumSet.of(AclOperation.ALL))) {
             var action = new Action(
-                    io.splashdam.shaded.kafka.common.acl.AclOperation.valueOf(operation.name()),
+                    org.apache.kafka.common.acl.AclOperation.valueOf(operation.name()),
                     resource,
                     1,
                     false,

@@ -1,20 +1,20 @@
 package io.splashdam.kraft.metadata;
 
 import static io.splashdam.kraft.metadata.Images.setting;
-import static io.splashdam.shaded.kafka.common.config.ConfigResource.Type.BROKER;
-import static io.splashdam.shaded.kafka.common.config.ConfigResource.Type.GROUP;
-import static io.splashdam.shaded.kafka.common.config.ConfigResource.Type.TOPIC;
+import static org.apache.kafka.common.config.ConfigResource.Type.BROKER;
+import static org.apache.kafka.common.config.ConfigResource.Type.GROUP;
+import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.cluster.ClusterImage;
 import io.splashdam.cluster.PartitionImage;
 import io.splashdam.config.BrokerConfig;
-import io.splashdam.shaded.kafka.common.metadata.NoOpRecord;
-import io.splashdam.shaded.kafka.common.metadata.PartitionChangeRecord;
-import io.splashdam.shaded.kafka.common.metadata.RemoveTopicRecord;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.image.MetadataImage;
-import io.splashdam.shaded.kafka.server.common.KRaftVersion;
+import org.apache.kafka.common.metadata.NoOpRecord;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.RemoveTopicRecord;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.server.common.KRaftVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

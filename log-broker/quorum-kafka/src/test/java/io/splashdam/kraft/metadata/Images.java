@@ -1,14 +1,14 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.common.config.ConfigResource;
-import io.splashdam.shaded.kafka.common.metadata.ConfigRecord;
-import io.splashdam.shaded.kafka.common.metadata.PartitionRecord;
-import io.splashdam.shaded.kafka.common.metadata.TopicRecord;
-import io.splashdam.shaded.kafka.common.protocol.ApiMessage;
-import io.splashdam.shaded.kafka.image.MetadataDelta;
-import io.splashdam.shaded.kafka.image.MetadataImage;
-import io.splashdam.shaded.kafka.image.MetadataProvenance;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.metadata.ConfigRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.kafka.common.metadata.TopicRecord;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.MetadataProvenance;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.simulation;
 
-import io.splashdam.shaded.kafka.common.Uuid;
-import io.splashdam.shaded.kafka.queue.KafkaEventQueue;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.queue.KafkaEventQueue;
 import io.splashdam.simulation.cluster.Controllers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +16,7 @@ import java.util.UUID;
  * Kafka has no setting for either, so two class names are replaced while classes are loaded. Other tests are not affected.
  */
 final class DeterministicClasses extends ClassLoader {
-    private static final String KAFKA = "io.splashdam.shaded.kafka.";
+    private static final String KAFKA = "org.apache.kafka.";
 
     DeterministicClasses() {
         super(DeterministicClasses.class.getClassLoader());

@@ -1,13 +1,13 @@
 package io.splashdam.kraft.simulation;
 
-import io.splashdam.shaded.kafka.common.record.internal.MemoryRecords;
-import io.splashdam.shaded.kafka.common.record.internal.Records;
-import io.splashdam.shaded.kafka.common.record.internal.UnalignedMemoryRecords;
-import io.splashdam.shaded.kafka.common.record.internal.UnalignedRecords;
-import io.splashdam.shaded.kafka.server.common.OffsetAndEpoch;
-import io.splashdam.shaded.kafka.snapshot.RawSnapshotReader;
-import io.splashdam.shaded.kafka.snapshot.RawSnapshotWriter;
-import io.splashdam.shaded.kafka.snapshot.Snapshots;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
+import org.apache.kafka.common.record.internal.UnalignedRecords;
+import org.apache.kafka.server.common.OffsetAndEpoch;
+import org.apache.kafka.snapshot.RawSnapshotReader;
+import org.apache.kafka.snapshot.RawSnapshotWriter;
+import org.apache.kafka.snapshot.Snapshots;
 import java.nio.ByteBuffer;
 
 /** Holds the snapshot with the first voters. */

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.simulation;
 
-import io.splashdam.shaded.kafka.raft.RaftMessage;
-import io.splashdam.shaded.kafka.raft.RaftMessageQueue;
+import org.apache.kafka.raft.RaftMessage;
+import org.apache.kafka.raft.RaftMessageQueue;
 import io.splashdam.simulation.cluster.SimulatedProcess;
 import java.util.ArrayDeque;
 import java.util.Optional;

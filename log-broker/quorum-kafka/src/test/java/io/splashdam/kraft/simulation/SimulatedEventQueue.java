@@ -1,8 +1,8 @@
 package io.splashdam.kraft.simulation;
 
-import io.splashdam.shaded.kafka.common.utils.Time;
-import io.splashdam.shaded.kafka.common.utils.internals.LogContext;
-import io.splashdam.shaded.kafka.queue.EventQueue;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.queue.EventQueue;
 import io.splashdam.simulation.cluster.SimulatedProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;

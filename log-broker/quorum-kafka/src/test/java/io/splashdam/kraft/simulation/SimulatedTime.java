@@ -1,8 +1,8 @@
 package io.splashdam.kraft.simulation;
 
-import io.splashdam.shaded.kafka.common.errors.TimeoutException;
-import io.splashdam.shaded.kafka.common.utils.Time;
-import io.splashdam.shaded.kafka.raft.ExpirationService;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.raft.ExpirationService;
 import io.splashdam.simulation.cluster.SimulatedProcess;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,5 @@
 /** Contains one class of Splashdam that needs access to the inside of Kafka's controller. All others are Kafka's own. */
 @NullMarked
-package io.splashdam.shaded.kafka.controller;
+package org.apache.kafka.controller;
 
 import org.jspecify.annotations.NullMarked;

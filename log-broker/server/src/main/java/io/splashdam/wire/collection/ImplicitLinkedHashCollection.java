@@ -1,4 +1,4 @@
-package io.splashdam.shaded.kafka.common.utils.internals;
+package io.splashdam.wire.collection;
 
 import java.util.AbstractCollection;
 import java.util.ArrayList;

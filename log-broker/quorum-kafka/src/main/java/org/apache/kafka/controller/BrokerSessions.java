@@ -1,6 +1,6 @@
-package io.splashdam.shaded.kafka.controller;
+package org.apache.kafka.controller;
 
-import io.splashdam.shaded.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.BrokerRegistration;
 import java.util.concurrent.TimeUnit;
 
 /** Ends the session of a broker. This class is Splashdam's; it is in Kafka's package because sessions are not public. */
