@@ -33,14 +33,18 @@
     <module>streams-api</module>
     <module>streams-api/kafka-streams</module>
     <module>streams-api/kafka-streams-test-utils</module>
-    <module>streams-api/drop-in</module>
-    <module>streams-api/oracle</module>
     <module>connectors</module>
     <module>samples</module>
     <module>samples/spring-boot</module>
     <module>perf</module>
     <module>perf/jmh</module>
-    <module>distribution</module>
+    <module>app/shell</module>
+    <module>app</module>
+    <module>app/distribution</module>
+    <module>tests/kafka</module>
+    <module>tests/kafka-streams</module>
+    <module>tests/cluster</module>
+    <module>tests/frameworks/spring-junit</module>
   </modules>
 
   <!-- Every version of the house is pinned here, and nowhere else. -->
@@ -120,7 +124,8 @@
     <central.plugin.version>0.12.0</central.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args}</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} ${module.test.args}</test.jvm.args>
+    <module.test.args/>
     <!-- Short tests end before the second compiler pays off. The profile soak uses it. -->
     <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
     <!-- The checks of Error Prone that only warn cannot fail a build, and take most of its time. -->
@@ -143,15 +148,16 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-quorum-kafka</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kraft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-state-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>kafka-streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-app</artifactId><version>${project.version}</version></dependency>
 
       <dependency>
         <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version>
@@ -377,9 +383,12 @@
               <excludeArtifacts>
                 <excludeArtifact>splashdam-parent</excludeArtifact>
                 <excludeArtifact>splashdam-log-broker</excludeArtifact>
-                <excludeArtifact>splashdam-junit-spring-test</excludeArtifact>
-                <excludeArtifact>splashdam-streams-oracle</excludeArtifact>
-                <excludeArtifact>splashdam-drop-in-test</excludeArtifact>
+                <excludeArtifact>splashdam-kafka-tests</excludeArtifact>
+                <excludeArtifact>splashdam-kafka-streams-tests</excludeArtifact>
+                <excludeArtifact>splashdam-cluster-tests</excludeArtifact>
+                <excludeArtifact>splashdam-spring-junit-tests</excludeArtifact>
+                <excludeArtifact>splashdam-shell</excludeArtifact>
+                <excludeArtifact>splashdam-app</excludeArtifact>
                 <excludeArtifact>splashdam-samples</excludeArtifact>
                 <excludeArtifact>splashdam-spring-boot-sample</excludeArtifact>
                 <excludeArtifact>splashdam-perf</excludeArtifact>
@@ -444,10 +453,13 @@
       <id>soak</id>
       <properties><excluded.groups/><included.groups>soak</included.groups><test.compiler.args/><waiting.test.forks>1</waiting.test.forks></properties>
       <modules>
-        <module>streams-api/drop-in/frameworks/avro</module>
-        <module>streams-api/drop-in/frameworks/boot3</module>
-        <module>streams-api/drop-in/frameworks/cloud-stream</module>
-        <module>streams-api/drop-in/frameworks/quarkus</module>
+        <module>tests/programs/kafka</module>
+        <module>tests/programs/connect</module>
+        <module>tests/programs/streams</module>
+        <module>tests/frameworks/avro</module>
+        <module>tests/frameworks/boot3</module>
+        <module>tests/frameworks/cloud-stream</module>
+        <module>tests/frameworks/quarkus</module>
       </modules>
     </profile>
   </profiles>

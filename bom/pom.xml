@@ -14,8 +14,7 @@
     <dependencies>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-quorum-kafka</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kraft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-state-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><version>${project.version}</version></dependency>

@@ -12,10 +12,8 @@
   <modules>
     <module>core</module>
     <module>server</module>
-    <module>quorum-kafka</module>
-    <module>cli</module>
+    <module>kraft</module>
     <module>junit</module>
-    <module>junit-spring</module>
   </modules>
   <build>
     <pluginManagement>
@@ -40,15 +38,4 @@
       </plugins>
     </pluginManagement>
   </build>
-  <profiles>
-    <profile>
-      <!-- Programs of others that the long tests start in JVMs of their own. -->
-      <id>soak</id>
-      <modules>
-        <module>foreign/kafka</module>
-        <module>foreign/connect</module>
-        <module>foreign/streams</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

@@ -8,12 +8,15 @@
   </parent>
   <artifactId>splashdam-perf</artifactId>
   <name>Splashdam :: perf</name>
+  <description>Loads and measurements: the command splashdam perf.</description>
+  <properties>
+    <module.test.args>-Dorg.slf4j.simpleLogger.defaultLogLevel=error</module.test.args>
+  </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-cli</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId></dependency>
@@ -21,28 +24,10 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>launcher-classpath</id>
-            <phase>package</phase>
-            <goals><goal>build-classpath</goal></goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/classpath</outputFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

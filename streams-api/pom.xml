@@ -20,8 +20,6 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- Only for JsonSerde and for queries over HTTP. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><optional>true</optional></dependency>
-    <!-- Only for the command `splashdam run`. -->
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><scope>test</scope></dependency>
@@ -38,7 +36,7 @@
       <id>soak</id>
       <dependencies>
         <dependency>
-          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <groupId>io.splashdam.tests</groupId><artifactId>program-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>

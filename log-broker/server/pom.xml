@@ -12,6 +12,8 @@
   <properties>
     <!-- Most of these tests wait for clients and processes. -->
     <test.forks>${waiting.test.forks}</test.forks>
+    <!-- Netty tracks all buffers in tests. The class Leaks reports those that were not released. -->
+    <module.test.args>-Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.net.Leaks$Detector</module.test.args>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
@@ -51,6 +53,12 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <!-- Without this, the next build would take the shaded jar of the previous one as its input. -->
         <configuration><forceCreation>true</forceCreation></configuration>
+        <executions>
+          <execution>
+            <id>fixtures</id><goals><goal>test-jar</goal></goals>
+            <configuration><excludes><exclude>logback-test.xml</exclude></excludes></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- The parent has the rules of the relocation. -->
@@ -88,112 +96,6 @@
           </filters>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Netty tracks all buffers in tests. io.splashdam.net.Leaks reports those that were not released. -->
-          <argLine>${test.jvm.args} -Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.net.Leaks$Detector</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>older-clients</id>
-            <phase>generate-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/clients</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.3.version}</version><destFileName>kafka-clients-3.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.2.version}</version><destFileName>kafka-clients-2.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.oldest.version}</version><destFileName>kafka-clients-oldest.jar</destFileName></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Kafka's command-line tools. They run in separate JVMs, so they are not dependencies of this module. -->
-            <id>kafka-tools</id>
-            <phase>generate-test-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/kafka-tools</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                <artifactItem><groupId>net.sourceforge.argparse4j</groupId><artifactId>argparse4j</artifactId><version>0.7.0</version></artifactItem>
-                <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version></artifactItem>
-                <artifactItem><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.21.2</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version></artifactItem>
-                <artifactItem><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId><version>2.21.2</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <!-- Not needed on the class path. These dependencies ensure that the directories of the external programs are filled before the long tests run. -->
-      <id>soak</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-connect</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.splashdam.foreign</groupId><artifactId>foreign-streams</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- What kafka-acls and kafka-configs need besides the other tools. -->
-                <id>security-tools</id>
-                <phase>generate-test-resources</phase>
-                <goals><goal>copy</goal></goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/kafka-tools</outputDirectory>
-                  <artifactItems>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId><version>2.25.3</version></artifactItem>
-                    <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>2.25.3</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.tools.version}</version></artifactItem>
-                    <artifactItem><groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.10.1</version></artifactItem>
-                    <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></artifactItem>
-                    <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></artifactItem>
-                    <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version></artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -59,7 +59,6 @@
                     <exclude>io/splashdam/embedded/**</exclude>
                     <exclude>io/splashdam/picture/**</exclude>
                     <exclude>io/splashdam/query/**</exclude>
-                    <exclude>io/splashdam/run/**</exclude>
                     <exclude>io/splashdam/streams/TopologyTestDriver*</exclude>
                     <exclude>io/splashdam/streams/Test*Topic*</exclude>
                     <exclude>io/splashdam/streams/test/**</exclude>

@@ -40,7 +40,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
             "io.splashdam.embedded",
             "io.splashdam.picture",
             "io.splashdam.query",
-            "io.splashdam.run"
+            "io.splashdam.app.run"
         },
         importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -136,12 +136,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.splashdam.embedded..", "io.splashdam.picture..", "io.splashdam.query..", "io.splashdam.run..");
+                    "io.splashdam.embedded..", "io.splashdam.picture..", "io.splashdam.query..", "io.splashdam.app.run..");
 
     @ArchTest
     static final ArchRule onlyOnePackageUsesTheBroker = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.embedded..", "io.splashdam.run..")
+            .resideOutsideOfPackages("io.splashdam.embedded..", "io.splashdam.app.run..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

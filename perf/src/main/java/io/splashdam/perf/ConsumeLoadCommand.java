@@ -2,7 +2,7 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedConsumeLoad;
 import io.splashdam.perf.embedded.EmbeddedProduceLoad;
 import io.splashdam.perf.embedded.EmbeddedTopic;

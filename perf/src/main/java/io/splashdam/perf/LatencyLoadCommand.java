@@ -1,6 +1,6 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedLatencyLoad;
 import io.splashdam.perf.kafka.KafkaLatencyLoad;
 import io.splashdam.perf.load.LoadPlan;

@@ -1,7 +1,7 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.embedded.EmbeddedTopic;
 import io.splashdam.perf.kafka.KafkaTopic;
 import io.splashdam.perf.kafka.ProducerSettings;

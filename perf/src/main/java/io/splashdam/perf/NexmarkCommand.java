@@ -1,10 +1,10 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ConnectOptions;
-import io.splashdam.cli.shell.ExitCode;
-import io.splashdam.cli.shell.OutputOptions;
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.embedded.streams.EmbeddedEngine;
 import io.splashdam.perf.jars.FetchOptions;

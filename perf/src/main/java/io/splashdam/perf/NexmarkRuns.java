@@ -1,10 +1,10 @@
 package io.splashdam.perf;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.splashdam.cli.shell.Json;
-import io.splashdam.cli.shell.StopSignal;
-import io.splashdam.cli.shell.Table;
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.StopSignal;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.nexmark.NexmarkJob;

@@ -2,7 +2,7 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.shell.CommandFailure;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.RecordKeys;
 import io.splashdam.perf.load.RecordValues;

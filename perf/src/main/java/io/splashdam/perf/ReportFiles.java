@@ -1,8 +1,8 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ExitCode;
-import io.splashdam.cli.shell.Json;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.report.HtmlReport;
 import io.splashdam.perf.compare.report.MarkdownReport;

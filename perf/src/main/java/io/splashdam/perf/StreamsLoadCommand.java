@@ -1,11 +1,11 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ExitCode;
-import io.splashdam.cli.shell.Json;
-import io.splashdam.cli.shell.OutputOptions;
-import io.splashdam.cli.shell.Table;
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.streams.StreamsFigures;
 import io.splashdam.perf.embedded.streams.StreamsLoad;
 import io.splashdam.perf.load.LoadFailure;

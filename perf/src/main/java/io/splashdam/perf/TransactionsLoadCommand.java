@@ -2,7 +2,7 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedTransactionsLoad;
 import io.splashdam.perf.kafka.KafkaTransactionsLoad;
 import io.splashdam.perf.load.RecordValues;

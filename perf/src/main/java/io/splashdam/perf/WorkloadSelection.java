@@ -1,6 +1,6 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.shell.CommandFailure;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Comparison;

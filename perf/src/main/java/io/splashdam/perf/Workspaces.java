@@ -1,7 +1,7 @@
 package io.splashdam.perf;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
 import java.io.IOException;

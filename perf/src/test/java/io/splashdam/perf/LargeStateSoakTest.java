@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -36,7 +36,7 @@ class LargeStateSoakTest {
         var terminal = new Terminal(
                 InputStream.nullInputStream(), new PrintStream(out, false, StandardCharsets.UTF_8), System.err);
 
-        int exitCode = Main.run(
+        int exitCode = PerfRun.run(
                 terminal,
                 "streams",
                 "--embedded",

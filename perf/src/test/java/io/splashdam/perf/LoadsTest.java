@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -153,7 +153,7 @@ class LoadsTest {
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
 
-        assertThat(Main.run(terminal, words)).isZero();
+        assertThat(PerfRun.run(terminal, words)).isZero();
 
         List<String> lines = out.toString(StandardCharsets.UTF_8).lines().toList();
         return new ObjectMapper().readTree(lines.get(lines.size() - 1));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cli.shell.Json;
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,6 +84,6 @@ class NexmarkCommandTest {
                 InputStream.nullInputStream(),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return Main.run(terminal, ("nexmark " + options).split(" ", -1));
+        return PerfRun.run(terminal, ("nexmark " + options).split(" ", -1));
     }
 }

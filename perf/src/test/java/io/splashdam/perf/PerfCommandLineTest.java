@@ -2,7 +2,7 @@ package io.splashdam.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cli.shell.Terminal;
+import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -77,7 +77,7 @@ class PerfCommandLineTest {
     }
 
     private int run(String... args) {
-        return Main.run(
+        return PerfRun.run(
                 new Terminal(
                         InputStream.nullInputStream(),
                         new PrintStream(out, false, StandardCharsets.UTF_8),

@@ -2,6 +2,7 @@ package io.splashdam.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.io.TempDir;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,10 +16,12 @@ import org.junit.jupiter.api.Test;
 /** Checks the output of each sample, and that its source is short. */
 class SamplesTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    private int run(String... args) throws IOException, InterruptedException {
-        return Samples.run(new PrintStream(out, true), new PrintStream(err, true), args);
+    @TempDir
+    Path directory;
+
+    private void run(String name) throws IOException, InterruptedException {
+        Samples.ALL.get(name).run(directory, new PrintStream(out, true));
     }
 
     private List<String> lines() {
@@ -27,7 +30,7 @@ class SamplesTest {
 
     @Test
     void pageViewsAreCountedPerMinute() throws Exception {
-        assertThat(run("pageviews")).isZero();
+        run("pageviews");
         assertThat(lines())
                 .containsExactly(
                         "2026-01-01T00:00:00Z /index  21", // includes the late visit, but not the one that was too late
@@ -40,7 +43,7 @@ class SamplesTest {
 
     @Test
     void ordersGetTheCityAtTheTimeOfTheOrder() throws Exception {
-        assertThat(run("enrichment")).isZero();
+        run("enrichment");
         assertThat(lines())
                 .containsExactlyInAnyOrder(
                         "ada: a loom to London",
@@ -51,7 +54,7 @@ class SamplesTest {
 
     @Test
     void balancesAreExactAfterTwoKills() throws Exception {
-        assertThat(run("payments")).isZero();
+        run("payments");
         assertThat(lines())
                 .containsExactly(
                         "run 1 ends with 137",
@@ -62,7 +65,7 @@ class SamplesTest {
 
     @Test
     void theLogOfAWebServerRaisesAlertsOverItsRotation() throws Exception {
-        assertThat(run("accesslog")).isZero();
+        run("accesslog");
         assertThat(lines())
                 .containsExactlyInAnyOrder(
                         "2026-01-01T00:01:00Z /till: 20 of 60 requests failed",
@@ -71,7 +74,7 @@ class SamplesTest {
 
     @Test
     void latestPriceIsThatOfTheNewestMail() throws Exception {
-        assertThat(run("prices")).isZero();
+        run("prices");
         assertThat(lines())
                 .containsExactlyInAnyOrder(
                         "beech board: 9.80 EUR, says \"Sawmill, sales\" <sales@sawmill.example>",
@@ -83,19 +86,12 @@ class SamplesTest {
 
     @Test
     void rebuiltFeedsAreIdentical() throws Exception {
-        assertThat(run("newsfeed")).isZero();
+        run("newsfeed");
         assertThat(lines())
                 .containsExactlyInAnyOrder(
                         "ada reads {post-1=grace: First actual bug found}",
                         "alan reads {post-1=grace: First actual bug found, post-2=ada: It weaves algebra}",
                         "rebuilt from the events: identical");
-    }
-
-    @Test
-    void anUnknownSampleIsAnsweredWithTheKnownOnes() throws Exception {
-        assertThat(run("pageview")).isEqualTo(2);
-        assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("[accesslog, enrichment, newsfeed, pageviews, payments, prices]");
     }
 
     @Test

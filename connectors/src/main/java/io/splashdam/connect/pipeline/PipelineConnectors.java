@@ -6,7 +6,6 @@ import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.engine.runtime.LogClient;
 import io.splashdam.engine.topology.ConnectorRef;
-import io.splashdam.run.ConnectorLauncher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,50 +17,21 @@ import java.util.function.Consumer;
  * Starts the connectors of {@code splashdam run}. Checks all definitions and creates the missing topics before it
  * starts the first connector.
  */
-public final class PipelineConnectors implements ConnectorLauncher {
+public final class PipelineConnectors {
     /** A checked definition that is ready to start. */
     private record ConfiguredConnector(ConnectSettings settings, List<String> topics, Consumer<ConnectRunner> start) {}
 
-    /** The running connectors, as {@code splashdam run} uses them. */
-    record Started(ConnectRunner runner) implements RunningConnectors {
-        @Override
-        public boolean isExhausted() {
-            return runner.isExhausted();
-        }
+    private PipelineConnectors() {}
 
-        @Override
-        public boolean isWritten() {
-            return runner.isWritten();
-        }
-
-        @Override
-        public List<RecordCounts> done() {
-            return runner.status().stream()
-                    .map(each -> new RecordCounts(each.name(), each.isSource(), each.records(), each.rejected()))
-                    .toList();
-        }
-
-        @Override
-        public void close() {
-            runner.close();
-        }
-    }
-
-    @Override
-    public Started start(
-            String applicationId,
-            LogClient logClient,
-            List<ConnectorRef> connectorRefs,
-            Map<String, String> definitions,
-            boolean isOnce,
-            Consumer<String> onFailure) {
-        ConnectRunner runner = new ConnectRunner(applicationId, logClient);
-        runner.onFailure(failed -> onFailure.accept(failed.name() + ": " + failed.error()));
-        start(runner, logClient, connectorRefs, definitions, isOnce);
-        return new Started(runner);
-    }
-
-    static void start(
+    /**
+     * Starts connectors on {@code runner}.
+     *
+     * @param connectorRefs the connectors of the topology
+     * @param definitions the settings that begin with {@code source.} or {@code sink.}
+     * @param isOnce true if the sources stop when they have read all existing data
+     * @throws IllegalArgumentException if a definition is invalid, with a message of one line
+     */
+    public static void start(
             ConnectRunner runner,
             LogClient logClient,
             List<ConnectorRef> connectorRefs,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.embedded.Embedded;
 import java.nio.file.Files;
@@ -22,6 +24,10 @@ class PipelineConnectorsTest {
     @TempDir
     Path temp;
 
+    private static void start(ConnectRunner runner, Splashdam splashdam, String... lines) {
+        PipelineConnectors.start(runner, Embedded.on(splashdam), List.of(), definitions(lines), false);
+    }
+
     private static Map<String, String> definitions(String... lines) {
         Map<String, String> definitions = new LinkedHashMap<>();
         for (String line : lines) {
@@ -34,13 +40,8 @@ class PipelineConnectorsTest {
     void aFileIsCopiedByDefinitions() throws Exception {
         Path input = Files.writeString(temp.resolve("in.csv"), "id,name\n1,Ann\n2,Bob\n");
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                PipelineConnectors.Started started = new PipelineConnectors()
-                        .start(
-                                "app",
-                                Embedded.on(splashdam),
-                                List.of(),
-                                definitions(
-                                        "sink.out.type=file",
+                ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+start(runner, splashdam, "sink.out.type=file",
                                         "sink.out.topics=people",
                                         "sink.out.directory=" + temp.resolve("out"),
                                         "source.in.type=file",
@@ -48,11 +49,9 @@ class PipelineConnectorsTest {
                                         "source.in.format=csv",
                                         "source.in.key=id",
                                         "source.in.topic=people",
-                                        "source.in.topic.partitions=1"),
-                                false,
-                                line -> {})) {
+                                        "source.in.topic.partitions=1");
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> started.runner().status("out").records() == 2);
+                    .until(() -> runner.status("out").records() == 2);
         }
         try (var files = Files.list(temp.resolve("out"))) {
             List<String> lines = new ArrayList<>();
@@ -67,32 +66,18 @@ class PipelineConnectorsTest {
 
     @Test
     void failureIsReportedInOneLine() {
-        List<String> heard = new ArrayList<>();
+        List<String> heard = new CopyOnWriteArrayList<>();
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                PipelineConnectors.Started started = new PipelineConnectors()
-                        .start(
-                                "app",
-                                Embedded.on(splashdam),
-                                List.of(),
-                                definitions(
-                                        "source.in.type=file",
+                ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+runner.onFailure(failed -> heard.add(failed.name() + ": " + failed.error()));
+start(runner, splashdam, "source.in.type=file",
                                         "source.in.path=" + temp.resolve("none"),
                                         "source.in.once=true",
-                                        "source.in.topic=t"),
-                                false,
-                                line -> {
-                                    synchronized (heard) {
-                                        heard.add(line);
-                                    }
-                                })) {
-            await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
-                synchronized (heard) {
-                    assertThat(heard)
+                                        "source.in.topic=t");
+            await().atMost(Duration.ofSeconds(20)).untilAsserted(() ->                     assertThat(heard)
                             .containsExactly(
-                                    "in: there is no file " + temp.resolve("none") + "; name one that can be read");
-                }
-            });
-            assertThat(started.runner().status()).hasSize(1);
+                                    "in: there is no file " + temp.resolve("none") + "; name one that can be read"));
+            assertThat(runner.status()).hasSize(1);
         }
     }
 
@@ -123,15 +108,9 @@ class PipelineConnectorsTest {
                         + " expected at least one column of t"
             })
     void whatMakesNoSenseIsOneLine(String lines, String message) {
-        try (Splashdam splashdam = Splashdam.inMemory()) {
-            assertThatThrownBy(() -> new PipelineConnectors()
-                            .start(
-                                    "app",
-                                    Embedded.on(splashdam),
-                                    List.of(),
-                                    definitions(lines.split(";")),
-                                    false,
-                                    line -> {}))
+        try (Splashdam splashdam = Splashdam.inMemory();
+ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+assertThatThrownBy(() -> start(runner, splashdam, lines.split(";")))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage(message);
         }

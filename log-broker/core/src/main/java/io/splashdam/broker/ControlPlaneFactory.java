@@ -17,12 +17,12 @@ public interface ControlPlaneFactory {
     /** The directory in which a node of a cluster keeps its metadata. A single node does not have it. */
     String DIRECTORY = "quorum";
 
-    /** Returns the implementation that {@code splashdam-quorum-kafka} provides. */
+    /** Returns the implementation that {@code splashdam-kraft} provides. */
     static ControlPlaneFactory load() throws IOException {
         return ServiceLoader.load(ControlPlaneFactory.class)
                 .findFirst()
-                .orElseThrow(() -> new IOException("Cannot join a cluster: splashdam-quorum-kafka is not on the class"
-                        + " path. Add the dependency io.splashdam:splashdam-quorum-kafka."));
+                .orElseThrow(() -> new IOException("Cannot join a cluster: splashdam-kraft is not on the class"
+                        + " path. Add the dependency io.splashdam:splashdam-kraft."));
     }
 
     /**

@@ -108,7 +108,7 @@ public final class NodeBuilder {
 
     /**
      * Starts the node and opens its listeners. Blocks until it serves clients. Requires {@code splashdam-server}, and in a
-     * cluster {@code splashdam-quorum-kafka}.
+     * cluster {@code splashdam-kraft}.
      *
      * @throws ConfigException if a setting is invalid
      * @throws UncheckedIOException if the directory or an address cannot be used, the cluster refuses the node, a

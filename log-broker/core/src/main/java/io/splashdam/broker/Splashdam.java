@@ -53,7 +53,7 @@ public final class Splashdam implements AutoCloseable {
 
     /**
      * Opens the log in {@code directory} with the given broker settings. If they describe a cluster, this method opens the
-     * {@code listeners} and blocks until the broker has joined. That requires {@code splashdam-quorum-kafka}.
+     * {@code listeners} and blocks until the broker has joined. That requires {@code splashdam-kraft}.
      *
      * @param directory holds the data. It takes precedence over {@code log.dirs} in the settings.
      * @param settings have Kafka's names ({@code num.partitions}) or Splashdam's own ({@code durability}, {@code

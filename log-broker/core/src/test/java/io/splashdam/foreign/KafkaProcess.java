@@ -25,7 +25,7 @@ public final class KafkaProcess implements AutoCloseable {
 
     /** Finds the path regardless of the module in which the tests run. */
     private static Path jars() {
-        Path inside = Path.of("log-broker", "foreign", "kafka", "target", "lib");
+        Path inside = Path.of("tests", "programs", "kafka", "target", "lib");
         Path folder = Path.of("").toAbsolutePath();
         while (folder.getParent() != null && !Files.isDirectory(folder.resolve("log-broker"))) {
             folder = folder.getParent();

@@ -2,7 +2,7 @@ package io.splashdam.perf.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import io.splashdam.cli.doctor.WireProbe;
+import io.splashdam.shell.WireProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

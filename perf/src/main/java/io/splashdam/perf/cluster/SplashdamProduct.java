@@ -2,7 +2,7 @@ package io.splashdam.perf.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.cluster;
 
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.ConnectOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

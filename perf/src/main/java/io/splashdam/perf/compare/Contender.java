@@ -1,7 +1,7 @@
 package io.splashdam.perf.compare;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.compare.Report.Program;
 import io.splashdam.perf.kafka.TopicAdmin;

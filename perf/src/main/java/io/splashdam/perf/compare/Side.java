@@ -1,6 +1,6 @@
 package io.splashdam.perf.compare;
 
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.measure.ProcessFigures;
 import java.util.List;

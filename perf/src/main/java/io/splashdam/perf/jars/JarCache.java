@@ -1,7 +1,7 @@
 package io.splashdam.perf.jars;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.jars;
 
-import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.shell.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

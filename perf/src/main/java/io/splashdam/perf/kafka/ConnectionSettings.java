@@ -1,6 +1,6 @@
 package io.splashdam.perf.kafka;
 
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.ConnectOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.splashdam.perf.kafka;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ConnectOptions;
-import io.splashdam.cli.shell.ExitCode;
-import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.KafkaFailures;
 import io.splashdam.perf.load.TopicPlan;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.splashdam.perf.kafka;
 
-import io.splashdam.cli.shell.ConnectOptions;
-import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.KafkaFailures;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.TopicAccess;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.splashdam.perf.kafka;
 
 import static java.util.stream.Collectors.toMap;
 
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ConnectOptions;
-import io.splashdam.cli.shell.ExitCode;
-import io.splashdam.cli.shell.KafkaFailures;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.KafkaFailures;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.TopicPlan;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.scale;
 
-import io.splashdam.cli.shell.Json;
+import io.splashdam.shell.Json;
 import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.plot.LineChart;
 import io.splashdam.perf.plot.Numbers;

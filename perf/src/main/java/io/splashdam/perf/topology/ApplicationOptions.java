@@ -1,6 +1,6 @@
 package io.splashdam.perf.topology;
 
-import io.splashdam.cli.shell.CommandFailure;
+import io.splashdam.shell.CommandFailure;
 import io.splashdam.perf.measure.ShownSettings;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.splashdam.perf.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.splashdam.cli.shell.CommandFailure;
-import io.splashdam.cli.shell.ExitCode;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

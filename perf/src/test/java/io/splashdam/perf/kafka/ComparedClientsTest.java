@@ -3,7 +3,7 @@ package io.splashdam.perf.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.measure.Meter;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.splashdam.perf.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cli.shell.Json;
+import io.splashdam.shell.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.splashdam.perf.compare.report;
 
-import io.splashdam.cli.shell.Table;
+import io.splashdam.shell.Table;
 import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;

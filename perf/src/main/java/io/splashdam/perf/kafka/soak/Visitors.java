@@ -1,6 +1,6 @@
 package io.splashdam.perf.kafka.soak;
 
-import io.splashdam.cli.doctor.WireProbe;
+import io.splashdam.shell.WireProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

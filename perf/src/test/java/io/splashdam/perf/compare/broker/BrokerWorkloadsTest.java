@@ -3,7 +3,7 @@ package io.splashdam.perf.compare.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cli.shell.ConnectOptions;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;

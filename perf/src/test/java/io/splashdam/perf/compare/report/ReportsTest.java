@@ -3,7 +3,7 @@ package io.splashdam.perf.compare.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.cli.shell.Json;
+import io.splashdam.shell.Json;
 import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Machine;
 import io.splashdam.perf.compare.Metric;

@@ -1,0 +1,70 @@
+package io.splashdam.app;
+
+import io.splashdam.shell.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Scanner;
+
+/**
+ * Runs the most frequent commands once while Java records the classes that they load. Later starts read these classes
+ * from an archive, which is faster. The launcher runs this program after a build; it has no other use.
+ *
+ * <pre>
+ *   broker ─► ready ─► create, produce, consume, list ─► SIGTERM ─► demo
+ * </pre>
+ */
+final class TrainingRun {
+    private static final PrintStream DISCARD =
+            new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+
+    private TrainingRun() {}
+
+    /**
+     * Runs the commands and exits.
+     *
+     * @param args the data directory of the broker, which the caller deletes
+     */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        var out = new PipedOutputStream();
+        var lines = new Scanner(new PipedInputStream(out), StandardCharsets.UTF_8);
+        var terminal = new Terminal(
+                InputStream.nullInputStream(), new PrintStream(out, true, StandardCharsets.UTF_8), DISCARD);
+        var broker = new Thread(
+                () -> Main.run(terminal, "broker", "--data", args[0], "--listen", "127.0.0.1:0"),
+                "broker");
+        broker.start();
+        String ready = lines.nextLine();
+        String bootstrap = ready.replaceAll("ready kafka=(\\S+).*", "$1");
+        command("", "topics", "--create", "--topic", "training", "--bootstrap", bootstrap);
+        command("hello\n", "produce", "--topic", "training", "--bootstrap", bootstrap);
+        command(
+                "",
+                "consume",
+                "--topic",
+                "training",
+                "--from-beginning",
+                "-e",
+                "--group",
+                "g",
+                "--bootstrap",
+                bootstrap);
+        command("", "topics", "--describe", "--bootstrap", bootstrap);
+        command("", "groups", "--describe", "--all-groups", "-o", "json", "--bootstrap", bootstrap);
+        // Javadoc would warn about an import from sun.misc.
+        sun.misc.Signal.raise(new sun.misc.Signal("TERM"));
+        broker.join();
+        Main.run(new Terminal(InputStream.nullInputStream(), DISCARD, DISCARD), "demo");
+        System.exit(0);
+    }
+
+    private static void command(String input, String... args) {
+        var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        Main.run(new Terminal(in, DISCARD, DISCARD), args);
+    }
+}

@@ -1,0 +1,84 @@
+package io.splashdam.app.backup;
+
+import io.splashdam.backup.BackupException;
+import io.splashdam.backup.Progress;
+import io.splashdam.backup.Summary;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
+import io.splashdam.failure.FailureText;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** Prints the progress of a copy on standard error, once a second, and its result on standard output. */
+final class CopyReport implements Progress {
+    private static final long INTERVAL_NS = 1_000_000_000;
+
+    private final Terminal terminal;
+    private final long startNs = System.nanoTime();
+    private long printedNs = startNs;
+
+    /** What the commands do. */
+    interface Copying {
+        Summary run() throws IOException;
+    }
+
+    /** The result, as JSON shows it. */
+    record Result(String from, String to, int files, long bytes, long ms) {}
+
+    CopyReport(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public void copied(long bytes, long totalBytes) {
+        long nowNs = System.nanoTime();
+        if (nowNs - printedNs >= INTERVAL_NS) {
+            printedNs = nowNs;
+            terminal.err().println("copied " + mib(bytes) + " of " + mib(totalBytes));
+        }
+    }
+
+    int run(Copying copying, String done, Path from, Path to, OutputOptions output) {
+        Summary copied;
+        try {
+            copied = copying.run();
+        } catch (BackupException e) {
+            throw new CommandFailure(exitCode(e.reason()), String.valueOf(e.getMessage()), "");
+        } catch (FileSystemException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    from + " could not be copied to " + to + ": " + FailureText.of(e),
+                    "check permissions and free space");
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, from + " could not be copied to " + to + ": " + e.getMessage(), "");
+        }
+        long ms = (System.nanoTime() - startNs) / 1_000_000;
+        var result = new Result(from.toString(), to.toString(), copied.files(), copied.bytes(), ms);
+        terminal.out()
+                .println(
+                        output.isJson()
+                                ? Json.line(result)
+                                : done + " " + from + " to " + to + ": " + copied.files() + " files, "
+                                        + mib(copied.bytes()) + ", in " + ms + " ms");
+        return ExitCode.OK.number();
+    }
+
+    private static ExitCode exitCode(BackupException.Reason reason) {
+        return switch (reason) {
+            case NOT_FOUND -> ExitCode.NOT_FOUND;
+            case CONFLICT -> ExitCode.CONFLICT;
+            case TIMED_OUT -> ExitCode.UNREACHABLE;
+            case FAILED -> ExitCode.FAILED;
+        };
+    }
+
+    private static String mib(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / 1048576.0);
+    }
+}

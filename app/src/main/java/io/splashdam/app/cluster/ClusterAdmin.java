@@ -1,0 +1,102 @@
+package io.splashdam.app.cluster;
+
+import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
+import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.app.layout.PartitionState;
+import io.splashdam.app.layout.ReplicaSizes;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.KafkaFailures;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** Reads the state of a cluster through Kafka's admin client. Needs one broker, but no controller. */
+final class ClusterAdmin {
+    private final Admin admin;
+    private final ClusterReader cluster;
+    private final int requestTimeoutMs;
+
+    ClusterAdmin(ClusterReader cluster, int requestTimeoutMs) {
+        this.admin = cluster.admin();
+        this.cluster = cluster;
+        this.requestTimeoutMs = requestTimeoutMs;
+    }
+
+    Observation observe() {
+        Collection<Node> nodes = cluster.brokers().values();
+        String id = cluster.await(admin.describeCluster().clusterId(), "reading the cluster id");
+        List<PartitionState> partitions =
+                List.copyOf(cluster.partitions(cluster.topics()).values());
+        List<BrokerRow> brokers = brokers(nodes, partitions);
+        // The quorum comes late, because this request blocks its connection while there is no controller.
+        QuorumStatus quorum = quorum();
+        var basic = new Observation(id, brokers, quorum, partitions, Map.of(), List.of());
+        if (quorum.state().equals(QuorumStatus.UNAVAILABLE)) {
+            return basic;
+        }
+        try {
+            return new Observation(
+                    id, brokers, quorum, partitions, cluster.reassignments(), cluster.throttledReplicas());
+        } catch (CommandFailure deniedOrTimedOut) {
+            return basic;
+        }
+    }
+
+    private List<BrokerRow> brokers(Collection<Node> nodes, List<PartitionState> partitions) {
+        Map<Node, CompletableFuture<String>> states = new TreeMap<>(Comparator.comparingInt(Node::id));
+        nodes.forEach(node -> states.put(node, stateOf(node)));
+        ReplicaSizes sizes = cluster.sizes(states.entrySet().stream()
+                .filter(entry -> entry.getValue().join().equals(ClusterStatus.ONLINE))
+                .map(entry -> entry.getKey().id())
+                .toList());
+        List<BrokerRow> rows = new ArrayList<>();
+        states.forEach((node, state) -> rows.add(new BrokerRow(
+                node.id(),
+                node.host() + ":" + node.port(),
+                node.rack(),
+                state.join(),
+                partitions.stream().filter(p -> p.leader() == node.id()).count(),
+                partitions.stream()
+                        .filter(p -> p.replicas().contains(node.id()))
+                        .count(),
+                sizes.total(node.id()))));
+        return rows;
+    }
+
+    /** Sends an ApiVersions request to the broker, which is cheap and requires no permission. */
+    private CompletableFuture<String> stateOf(Node node) {
+        if (node.isFenced()) {
+            return CompletableFuture.completedFuture(ClusterStatus.FENCED);
+        }
+        return admin.describeFeatures(
+                        new DescribeFeaturesOptions().nodeId(node.id()).timeoutMs(requestTimeoutMs))
+                .featureMetadata()
+                .toCompletionStage()
+                .handle((features, failure) -> failure == null ? ClusterStatus.ONLINE : ClusterStatus.UNREACHABLE)
+                .toCompletableFuture();
+    }
+
+    private QuorumStatus quorum() {
+        KafkaFuture<QuorumInfo> quorum = admin.describeMetadataQuorum(
+                        new DescribeMetadataQuorumOptions().timeoutMs(requestTimeoutMs))
+                .quorumInfo();
+        Throwable failure = KafkaFailures.failureOf(quorum);
+        if (failure == null) {
+            return QuorumStatus.of(cluster.await(quorum, "describing the quorum"));
+        }
+        boolean isRefused = failure instanceof UnsupportedVersionException || failure instanceof AuthorizationException;
+        return QuorumStatus.withoutLeader(isRefused ? QuorumStatus.UNKNOWN : QuorumStatus.UNAVAILABLE);
+    }
+}

@@ -1,0 +1,102 @@
+package io.splashdam.app.cluster;
+
+import io.splashdam.app.cluster.ClusterStatus.BrokerRow;
+import io.splashdam.app.layout.PartitionState;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Words;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the state of a cluster as a summary, up to three tables, and advice. */
+final class ClusterTables {
+    /** Keeps the output on one screen. */
+    private static final int MAX_PARTITION_ROWS = 10;
+
+    private final PrintStream out;
+
+    ClusterTables(PrintStream out) {
+        this.out = out;
+    }
+
+    void print(ClusterStatus status) {
+        out.println(
+                "cluster     " + status.clusterId() + (status.problems().isEmpty() ? ", healthy" : ", not healthy"));
+        out.println("controller  " + controller(status.quorum()));
+        out.printf(
+                "partitions  %d, %d under-replicated, %d offline%s%n",
+                status.partitionCount(),
+                status.underReplicated().size(),
+                status.offline().size(),
+                status.reassignments().isEmpty()
+                        ? ""
+                        : ", " + status.reassignments().size() + " moving");
+        if (status.brokers().size() > 1) {
+            Skew skew = status.skew();
+            out.printf(
+                    "skew        leaders +%d%%, replicas +%d%%, bytes +%d%% (highest broker against the mean)%n",
+                    skew.leadersPercent(), skew.replicasPercent(), skew.bytesPercent());
+        }
+        printBrokers(status.brokers());
+        printQuorum(status.quorum());
+        printPartitions(status);
+        status.advice().forEach(advice -> out.printf("%n%s%n  -> %s%n", advice.finding(), advice.remedy()));
+    }
+
+    private static String controller(QuorumStatus quorum) {
+        return switch (quorum.state()) {
+            case QuorumStatus.AVAILABLE ->
+                "node " + quorum.leader() + ", epoch " + quorum.epoch() + ", high watermark " + quorum.highWatermark();
+            case QuorumStatus.UNAVAILABLE ->
+                "none; leaders and topics cannot change until a majority of the voters is running";
+            default -> "unknown; the cluster does not describe its quorum to this client";
+        };
+    }
+
+    private void printBrokers(List<BrokerRow> brokers) {
+        var table = new Table("BROKER", "ADDRESS", "RACK", "STATE", "LEADERS", "REPLICAS", "BYTES");
+        brokers.forEach(b ->
+                table.row(b.id(), b.address(), text(b.rack()), b.state(), b.leaders(), b.replicas(), text(b.bytes())));
+        printTable(table);
+    }
+
+    private void printQuorum(QuorumStatus quorum) {
+        var table = new Table("NODE", "QUORUM-ROLE", "LAG", "LAG-MS");
+        quorum.members().forEach(m -> table.row(m.id(), m.role(), text(m.lag()), text(m.lagMs())));
+        printTable(table);
+    }
+
+    private void printPartitions(ClusterStatus status) {
+        List<PartitionState> all = new ArrayList<>(status.offline());
+        all.addAll(status.underReplicated());
+        var table = new Table("TOPIC", "PARTITION", "STATE", "LEADER", "REPLICAS", "IN-SYNC", "ELIGIBLE");
+        for (int i = 0; i < Math.min(all.size(), MAX_PARTITION_ROWS); i++) {
+            PartitionState p = all.get(i);
+            String state = i < status.offline().size() ? "offline" : "under-replicated";
+            table.row(
+                    p.topic(),
+                    p.partition(),
+                    state,
+                    p.leader() < 0 ? "none" : p.leader(),
+                    Words.ids(p.replicas()),
+                    Words.ids(p.isr()),
+                    Words.ids(p.elr()));
+        }
+        printTable(table);
+        if (all.size() > MAX_PARTITION_ROWS) {
+            out.println("and " + (all.size() - MAX_PARTITION_ROWS) + " more; -o json lists all");
+        }
+    }
+
+    private void printTable(Table table) {
+        if (!table.isEmpty()) {
+            out.println();
+            table.print(out);
+        }
+    }
+
+    private static String text(@Nullable Object value) {
+        return value == null ? "" : value.toString();
+    }
+}

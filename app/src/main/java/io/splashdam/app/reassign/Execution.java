@@ -1,0 +1,158 @@
+package io.splashdam.app.reassign;
+
+import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.app.layout.ReplicaSizes;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.KafkaFailures;
+import io.splashdam.shell.Polling;
+import io.splashdam.shell.Progress;
+import io.splashdam.shell.Terminal;
+import io.splashdam.shell.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
+
+/** Starts, awaits and cancels reassignments. Each request is idempotent, and is repeated if a broker or the controller fails. */
+final class Execution {
+    static final String HOW_TO_CONTINUE =
+            "`splashdam reassign --verify --wait` waits for the end and removes throttles, and --cancel reverts unfinished moves";
+
+    private static final long POLL_MS = 250;
+
+    private final ClusterReader cluster;
+    private final Polling polling;
+    private final Terminal terminal;
+    private final Throttle throttle;
+
+    Execution(ClusterReader cluster, Polling polling, Terminal terminal) {
+        this.cluster = cluster;
+        this.polling = polling;
+        this.terminal = terminal;
+        throttle = new Throttle(cluster);
+    }
+
+    /** New replicas count towards the number that must be in sync, which is otherwise limited to the replication factor. */
+    void warnOfRejectedWrites(List<Move> moves) {
+        List<Move> copying =
+                moves.stream().filter(move -> !move.adding().isEmpty()).toList();
+        var configs = polling.get(() -> cluster.configs(
+                copying.stream().map(move -> move.id().topic()).distinct().toList()));
+        List<TopicPartition> blocked = copying.stream()
+                .filter(move -> {
+                    Config config = configs.get(move.id().topic());
+                    return config != null
+                            && move.from().size()
+                                    < Integer.parseInt(
+                                            config.get("min.insync.replicas").value());
+                })
+                .map(Move::id)
+                .toList();
+        if (!blocked.isEmpty()) {
+            terminal.err()
+                    .println(
+                            "warning: writes to " + Words.examples(blocked)
+                                    + " will stop until the copies are in sync, because min.insync.replicas exceeds the current replicas; lower it for that time");
+        }
+    }
+
+    void throttle(List<Move> moves, long bytesPerSecond) {
+        polling.run(() -> throttle.apply(moves, bytesPerSecond));
+    }
+
+    void removeThrottles(Predicate<TopicPartition> isSelected) {
+        if (polling.get(() -> throttle.release(isSelected))) {
+            terminal.err().println("removed the throttles of the reassignments that have ended");
+        }
+    }
+
+    void start(List<Move> moves) {
+        if (polling.isStopped()) {
+            throw new CommandFailure(ExitCode.FAILED, "stopped before any reassignment was started", "");
+        }
+        polling.runInBatches(
+                moves, batch -> alter(batch, move -> Optional.of(new NewPartitionReassignment(move.to()))));
+    }
+
+    void cancel(List<Move> moves) {
+        polling.runInBatches(moves, batch -> alter(batch, move -> Optional.empty()));
+    }
+
+    private void alter(List<Move> moves, Function<Move, Optional<NewPartitionReassignment>> change) {
+        var request = moves.stream().collect(Collectors.toMap(Move::id, change));
+        cluster.admin().alterPartitionReassignments(request).values().forEach((id, result) -> {
+            if (ClusterReader.exists(result)
+                    && !(KafkaFailures.failureOf(result) instanceof NoReassignmentInProgressException)) {
+                cluster.await(result, "changing the reassignment of " + id);
+            }
+        });
+    }
+
+    /** Blocks until none of the partitions is being reassigned, and prints the progress. */
+    void await(List<Move> moves) {
+        var progress = new Progress(terminal);
+        while (true) {
+            Set<TopicPartition> running = polling.get(cluster::reassignments).keySet();
+            List<Move> left =
+                    moves.stream().filter(move -> running.contains(move.id())).toList();
+            if (left.isEmpty()) {
+                return;
+            }
+            progress.print(() -> progressLine(moves.size(), left));
+            if (!polling.pause(POLL_MS)) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "stopped waiting, but the cluster continues with " + Words.count(left.size(), "partition"),
+                        HOW_TO_CONTINUE);
+            }
+        }
+    }
+
+    private String progressLine(int total, List<Move> left) {
+        List<Integer> online = polling.get(cluster::onlineBrokers);
+        ReplicaSizes sizes = cluster.sizes(online);
+        long bytes = left.stream()
+                .mapToLong(move -> move.bytesToCopy(sizes) - move.bytesCopied(sizes))
+                .sum();
+        List<Integer> down = left.stream()
+                .flatMap(move -> move.adding().stream())
+                .filter(id -> !online.contains(id))
+                .distinct()
+                .toList();
+        return (total - left.size()) + " of " + Words.count(total, "partition") + " complete, " + Words.bytes(bytes)
+                + " left to copy" + (down.isEmpty() ? "" : "; waiting for the fenced brokers " + down);
+    }
+
+    /** The controller keeps a leader that remains a replica. A partition whose election fails keeps its leader too. */
+    void electPreferredLeaders(List<Move> moves) {
+        polling.runInBatches(
+                moves,
+                batch -> cluster.await(
+                        cluster.admin()
+                                .electLeaders(ElectionType.PREFERRED, Move.ids(batch))
+                                .partitions(),
+                        "electing preferred leaders"));
+    }
+
+    /** Compares the cluster with the moves. It is read again for a while if any partition has a transient state. */
+    Report report(List<Move> moves, ReplicaSizes sizes, boolean isCancelled) {
+        return polling.readUntil(
+                () -> {
+                    var running = cluster.reassignments();
+                    var partitions = cluster.partitionsOfTopicsIn(Move.ids(moves));
+                    return Report.of(
+                            moves,
+                            sizes,
+                            move -> MoveState.of(move, running.get(move.id()), partitions.get(move.id()), isCancelled));
+                },
+                report -> report.in(MoveState.DIFFERENT).isEmpty());
+    }
+}

@@ -1,0 +1,125 @@
+package io.splashdam.app.run;
+
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.Application;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Loads the class that {@code --app} names, and adapts it to {@link Application}. */
+final class ApplicationClass {
+    private ApplicationClass() {}
+
+    /**
+     * Loads the application.
+     *
+     * @throws CommandFailure if the class does not exist or is not an application
+     */
+    static Application load(String name, List<Path> classpath) {
+        ClassLoader loader = use(classpath);
+        Class<?> found;
+        try {
+            found = Class.forName(name, true, loader);
+        } catch (ClassNotFoundException e) {
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "there is no class " + name + " in " + classpath
+                            + "; --app requires the full name including the package", "");
+        } catch (LinkageError e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "class " + name + " cannot be loaded (" + e + "); is a jar missing in --classpath?", "");
+        }
+        return Application.class.isAssignableFrom(found) ? instance(found) : ofStaticMethod(found);
+    }
+
+    /** Adds jars and directories to the class path of this thread and of the threads that it starts. */
+    static ClassLoader use(List<Path> classpath) {
+        URLClassLoader loader = new URLClassLoader(urls(classpath), ApplicationClass.class.getClassLoader());
+        Thread.currentThread().setContextClassLoader(loader);
+        return loader;
+    }
+
+    private static URL[] urls(List<Path> classpath) {
+        List<URL> urls = new ArrayList<>();
+        for (Path path : classpath) {
+            if (!Files.exists(path)) {
+                throw new CommandFailure(ExitCode.NOT_FOUND, "--classpath: " + path + " does not exist", "");
+            }
+            try {
+                urls.add(path.toUri().toURL());
+            } catch (MalformedURLException e) {
+                throw new CommandFailure(ExitCode.USAGE, "--classpath " + path + " cannot be used: " + e.getMessage(), "");
+            }
+        }
+        return urls.toArray(URL[]::new);
+    }
+
+    private static Application instance(Class<?> type) {
+        try {
+            return (Application) type.getDeclaredConstructor().newInstance();
+        } catch (InvocationTargetException e) {
+            throw threw(type, e);
+        } catch (ReflectiveOperationException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    type.getName() + " requires a public constructor without parameters (" + e + ")", "");
+        }
+    }
+
+    private static Application ofStaticMethod(Class<?> type) {
+        Method method;
+        try {
+            method = type.getDeclaredMethod("topology");
+        } catch (NoSuchMethodException e) {
+            throw notAnApplication(type);
+        }
+        if (method.getReturnType().getName().startsWith("org.apache.kafka.streams.")) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    type.getName() + ": topology() returns a topology of Kafka Streams; change the imports as described"
+                            + " in docs/from-kafka-streams.md", "");
+        }
+        if (!Modifier.isStatic(method.getModifiers())
+                || !ProcessorTopology.class.isAssignableFrom(method.getReturnType())) {
+            throw notAnApplication(type);
+        }
+        // Neither the class nor the method has to be public.
+        method.setAccessible(true);
+        return config -> topology(type, method, config);
+    }
+
+    // The method has no parameter for the settings.
+    @SuppressWarnings("unused")
+    private static ProcessorTopology topology(Class<?> type, Method method, AppConfig config) {
+        try {
+            return (ProcessorTopology) method.invoke(null);
+        } catch (InvocationTargetException e) {
+            throw threw(type, e);
+        } catch (IllegalAccessException e) {
+            throw notAnApplication(type);
+        }
+    }
+
+    private static CommandFailure notAnApplication(Class<?> type) {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                type.getName()
+                        + " is not an application: expected `public static Topology topology()` or a class that implements "
+                        + Application.class.getName(), "");
+    }
+
+    private static CommandFailure threw(Class<?> type, InvocationTargetException e) {
+        return new CommandFailure(ExitCode.FAILED, type.getName() + " threw " + e.getCause(), "");
+    }
+}

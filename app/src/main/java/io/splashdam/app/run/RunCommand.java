@@ -1,0 +1,148 @@
+package io.splashdam.app.run;
+
+import io.splashdam.shell.Terminal;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code splashdam run}. {@link RunOptions} validates it, {@link Runner} executes it. */
+@Command(
+        name = "run",
+        sortOptions = false,
+        customSynopsis = {
+            "splashdam run --app CLASS --classpath JAR (--embedded DIR | --bootstrap HOST:PORT | --print FORMAT)"
+                    + " [OPTIONS]",
+            "       splashdam run FILE [OPTIONS]"
+        },
+        description = {
+            "Run a topology of yours until SIGTERM, then commit and exit.",
+            "With FILE, also run the connectors that read and write its records, and print their progress.",
+            ""
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  splashdam run flights.properties --embedded data --exit-at-end",
+            "  splashdam run --app org.example.Pages --classpath pages.jar --embedded data --listen 9092 --http 7070",
+            "  splashdam run --app org.example.Pages --classpath pages.jar --bootstrap 127.0.0.1:9092",
+            "  splashdam run --app org.example.Pages --classpath pages.jar --print svg > pages.svg",
+            "  splashdam run --app org.example.Pages --classpath pages.jar --bootstrap broker:9092 \\",
+            "      --set application.id=pages --set state.dir=/var/lib/pages --set processing.guarantee=at_least_once"
+        })
+public final class RunCommand implements Callable<Integer> {
+    private final PrintStream out;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "A properties file with application.id and other settings. The keys app, classpath, embedded,"
+                    + " bootstrap, listen and http have the same meaning as the options."
+                    + " source.NAME.type=file|directory|jdbc|topic and sink.NAME.type=file|jdbc|http define"
+                    + " connectors; connectors/README.md describes their settings.")
+    @Nullable
+    Path file;
+
+    @Option(
+            names = "--app",
+            paramLabel = "CLASS",
+            description = "A class with `public static Topology topology()`, or one that implements "
+                    + "io.splashdam.streams.Application.")
+    @Nullable
+    String app;
+
+    @Option(
+            names = "--classpath",
+            paramLabel = "JAR",
+            description = "Jars and directories with classes, separated by ':'; repeatable.")
+    List<String> classpath = new ArrayList<>();
+
+    @Option(
+            names = "--embedded",
+            paramLabel = "DIR",
+            description = "Start a broker in this process, with its data in DIR.")
+    @Nullable
+    String embedded;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "PORT",
+            description = "With --embedded: accept Kafka clients at 127.0.0.1:PORT (0: any free port).")
+    @Nullable
+    String listen;
+
+    @Option(
+            names = {"--bootstrap", "--bootstrap-server"},
+            paramLabel = "HOST:PORT",
+            description = "Use a cluster that supports Kafka's protocol: Splashdam or Apache Kafka.")
+    @Nullable
+    String bootstrap;
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A client.properties with the address, TLS settings and credentials for the cluster."
+                    + " All other settings take precedence.")
+    @Nullable
+    Path clientFile;
+
+    @Option(
+            names = "--http",
+            paramLabel = "[HOST:]PORT",
+            description = "Make the stores available as JSON: curl 127.0.0.1:PORT/stores/counts/river")
+    @Nullable
+    String http;
+
+    @Option(
+            names = "--exit-at-end",
+            description =
+                    "Exit when all existing data has been read, processed and written. The last windows are closed, "
+                            + "and their results are written.")
+    boolean isEnding;
+
+    @Option(
+            names = "--keep-windows",
+            description = "With --exit-at-end: keep open windows open, so that the next run continues them.")
+    boolean isKeepingWindows;
+
+    @Option(
+            names = "--print",
+            paramLabel = "FORMAT",
+            description = "Print the topology as text, mermaid or svg, and exit. No broker is needed.")
+    @Nullable
+    String print;
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description =
+                    "A setting of the application, such as application.id (default: the name of the class), state.dir"
+                            + " (default: DIR/streams with --embedded, otherwise ./splashdam-streams) or"
+                            + " processing.guarantee. With --bootstrap also a setting of Kafka's clients: security.*,"
+                            + " sasl.*, ssl.*, consumer.*, producer.*, admin.*, cluster.timeout.ms, replication.factor."
+                            + " Repeatable.")
+    List<String> settings = new ArrayList<>();
+
+    /** Creates the command. */
+    public RunCommand(Terminal terminal) {
+        this.out = terminal.out();
+    }
+
+    @Override
+    public Integer call() {
+        Map<String, String> settingsOfFile = new LinkedHashMap<>();
+        if (clientFile != null) {
+            settingsOfFile.putAll(PipelineFile.readClient(clientFile));
+        }
+        if (file != null) {
+            settingsOfFile.putAll(PipelineFile.read(file));
+        }
+        return new Runner(out).run(RunOptions.of(this, settingsOfFile));
+    }
+}

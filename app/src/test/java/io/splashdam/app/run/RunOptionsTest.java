@@ -1,0 +1,117 @@
+package io.splashdam.app.run;
+
+import io.splashdam.app.CommandRun;
+import io.splashdam.shell.Terminal;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class RunOptionsTest {
+    @Test
+    void settingsOfTheApplicationAndOfTheClientsAreToldApart() {
+        RunOptions options = parse(
+                Map.of(),
+                "--app",
+                "org.example.Pages",
+                "--classpath",
+                "a.jar:b.jar",
+                "--bootstrap",
+                "host:9092",
+                "--set",
+                "state.dir=s",
+                "--set",
+                "producer.linger.ms=5",
+                "--set=security.protocol=SSL");
+        assertThat(options.classpath()).isEqualTo(List.of(Path.of("a.jar"), Path.of("b.jar")));
+        assertThat(options.settings())
+                .containsOnlyKeys("state.dir", "application.id", "producer.linger.ms", "security.protocol")
+                .containsEntry("state.dir", "s")
+                .containsEntry("application.id", "Pages");
+        assertThat(options.clientSettings()).isEqualTo(Map.of("producer.linger.ms", "5", "security.protocol", "SSL"));
+    }
+
+    @Test
+    void flagsStandAboveWhatAFileSays() {
+        Map<String, String> file = Map.of(
+                "application.id", "pages",
+                "bootstrap", "there:9092",
+                "commit.interval.ms", "7",
+                "source.in.type", "file",
+                "sink.out.topics", "t");
+        RunOptions options = parse(file, "--embedded", "d", "--set", "commit.interval.ms=9");
+        assertThat(options.app()).isNull();
+        assertThat(options.bootstrap()).isNull();
+        assertThat(options.embedded()).isEqualTo(Path.of("d"));
+        assertThat(options.connectors()).isEqualTo(Map.of("source.in.type", "file", "sink.out.topics", "t"));
+        assertThat(options.settings())
+                .isEqualTo(Map.of("application.id", "pages", "commit.interval.ms", "9", "state.dir", "d/streams"));
+        assertThat(parse(file).bootstrap()).isEqualTo("there:9092");
+    }
+
+    @Test
+    void aFileThatIsNotThereIsOneLine() {
+        assertThatThrownBy(() -> PipelineFile.read(Path.of("none.properties")))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessage("there is no file none.properties")
+                .matches(e -> ((CommandFailure) e).exitCode() == ExitCode.NOT_FOUND);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--app A --embedded d | --app CLASS and --classpath JAR are needed",
+                "--app A --classpath j | exactly one of --embedded DIR and --bootstrap HOST:PORT is needed",
+                "--app A --classpath j --embedded d --bootstrap h:1 | exactly one of --embedded DIR and --bootstrap",
+                "--app A --classpath j --bootstrap h:1 --listen 0 | --listen requires --embedded",
+                "--app A --classpath j --embedded d --set x | --set x: expected key=value",
+                "--app A --classpath j --embedded d --sett=x=y | Unknown option: '--sett=x=y', did you mean --set?",
+                "--app A --classpath j --embedded d --listen x | --listen x: expected a port",
+                "--app A --classpath j --embedded d --set ssl.x=1 | --set ssl.x: is a setting of Kafka's clients",
+                "--app A --app B --classpath j --embedded d | option '--app' (CLASS) should be specified only once",
+                "--app | Missing required parameter for option '--app' (CLASS)"
+            })
+    void wrongUsageIsReportedInOneLine(String arguments, String message) {
+        CommandRun run = CommandRun.of(("run " + arguments).split(" "));
+        assertThat(run.err())
+                .startsWith("splashdam run: " + message)
+                .endsWith("; see `splashdam run --help`\n")
+                .hasLineCount(1);
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE.number());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "org.example.Absent | target | 3 | there is no class org.example.Absent in [target]",
+                "java.lang.String | target | 1 | java.lang.String is not an application: expected `public static"
+                        + " Topology",
+                "java.lang.String | nowhere.jar | 3 | --classpath: nowhere.jar does not exist"
+            })
+    void whatCannotBeStartedIsSaidInOneLine(String app, String classpath, int exitCode, String message) {
+        CommandRun run = CommandRun.of("run", "--app", app, "--classpath", classpath, "--bootstrap", "127.0.0.1:1");
+        assertThat(run.err())
+                .startsWith("splashdam run: " + message)
+                .hasLineCount(1);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
+    private static RunOptions parse(Map<String, String> file, String... arguments) {
+        RunCommand command = new RunCommand(Terminal.system());
+        new CommandLine(command).parseArgs(arguments);
+        return RunOptions.of(command, file);
+    }
+}

@@ -1,5 +1,0 @@
-/** The command {@code acls}: lists, adds and removes ACLs through Kafka's admin client. */
-@NullMarked
-package io.splashdam.cli.acls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Reads where the replicas of a cluster are, for the commands that show or change that. It runs on the command's thread
- * and depends only on {@code shell}.
- */
-@NullMarked
-package io.splashdam.cli.layout;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Implements {@code splashdam secure} and {@code splashdam users}, which create certificates and passwords.
- *
- * <p>Everything runs on the command's thread. Passwords are never accepted as arguments, which other users could see.
- */
-@NullMarked
-package io.splashdam.cli.secure;
-
-import org.jspecify.annotations.NullMarked;

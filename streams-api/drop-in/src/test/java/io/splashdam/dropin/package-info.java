@@ -1,2 +1,0 @@
-/** Tests that the relocated jars can replace those of Kafka Streams. */
-package io.splashdam.dropin;

@@ -1,2 +1,0 @@
-/** Tests the migration from Kafka Streams that docs/from-kafka-streams.md describes. */
-package io.splashdam.migration;

@@ -1,0 +1,131 @@
+package io.splashdam.tests.cluster;
+
+import io.splashdam.broker.NodeBuilder;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.connect.pipeline.Sources;
+import io.splashdam.embedded.Embedded;
+import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
+
+/** Programs that add up lines of the form {@code KEY AMOUNT}. Each writes its sums to a topic with its own name. */
+final class SumPrograms {
+    static final String INPUT = "amounts";
+    static final String EMBEDDED = "embedded";
+    static final String PROTOCOL = "protocol";
+    static final String KAFKA_STREAMS = "kafka-streams";
+
+    /** Is part of each log line about a store of Splashdam, active or standby, that is rebuilt from its whole changelog. */
+    static final String REBUILT = "from the beginning";
+
+    private SumPrograms() {}
+
+    /** Returns the command that runs one of the programs. */
+    static List<String> command(Class<?> main, Object... arguments) {
+        List<String> command = Product.java("256m", System.getProperty("java.class.path"));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(key -> key.startsWith("cluster."))
+                .forEach(key -> command.add("-D" + key + "=" + System.getProperty(key)));
+        command.addAll(List.of("-Dlogback.configurationFile=logback-application.xml", main.getName()));
+        Stream.of(arguments).map(String::valueOf).forEach(command::add);
+        return command;
+    }
+
+    /** Returns the command of a node with the embedded pipeline. An empty quorum makes it a single node. */
+    static List<String> nodeCommand(NodeProcess node, String quorum, String join, Path input) {
+        return command(InNode.class, node.data(), node.id(), node.address(), quorum, input, join);
+    }
+
+    static void addUp(KStream<String, String> lines, String output) {
+        lines.selectKey((key, line) -> keyOf(line))
+                .mapValues(line -> amountOf(line))
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.Long()))
+                .reduce(Long::sum, Materialized.as("totals"))
+                .toStream()
+                .to(output, Produced.with(Serdes.String(), Serdes.Long()));
+    }
+
+    static String keyOf(String line) {
+        return line.substring(0, line.indexOf(' '));
+    }
+
+    static long amountOf(String line) {
+        return Long.parseLong(line.substring(line.indexOf(' ') + 1));
+    }
+
+    private static AppConfig config(String id, Path state) {
+        return AppConfig.of(id).withStateDir(state).withCommitIntervalMs(300).withStateFlushIntervalMs(2_000);
+    }
+
+    /** A node with a pipeline that follows a file. The code is the same for a single node and all nodes of a cluster. */
+    static final class InNode {
+        private InNode() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            Path data = Path.of(args[0]);
+            NodeBuilder node = Splashdam.node(data)
+                    .id(Integer.parseInt(args[1]))
+                    .listen(args[2])
+                    .set("offsets.topic.num.partitions", "4")
+                    .set("transaction.state.log.num.partitions", "4");
+            if (!args[5].isEmpty()) {
+                node.join(args[5]);
+            }
+            Splashdam splashdam = (args[3].isEmpty() ? node : node.quorum(args[3])).open();
+            splashdam.client().createTopicIfAbsent(EMBEDDED, 3, Map.of());
+            splashdam.client().createTopicIfAbsent("lines", 3, Map.of());
+
+            StreamsBuilder builder = new StreamsBuilder();
+            addUp(
+                    builder.stream(
+                            Sources.of("lines", FileTail.of(Path.of(args[4]))),
+                            Consumed.with(Serdes.String(), Serdes.String())),
+                    EMBEDDED);
+            Pipeline pipeline = new Pipeline(
+                    builder.build(),
+                    config(EMBEDDED, data.resolve("streams")),
+                    Embedded.on(splashdam, ProcessCluster.CLIENT_TIMES));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                pipeline.close();
+                splashdam.close();
+            }));
+            pipeline.connectors().onFailure(status -> Runtime.getRuntime().halt(1));
+            pipeline.app().setFailureHandler(failure -> Runtime.getRuntime().halt(1));
+            pipeline.start();
+            System.out.println("ready kafka=" + splashdam.listen(0));
+            pipeline.app().awaitEnd();
+        }
+    }
+
+    /** Two instances of Splashdam's runtime, which are each other's standby, and one of Kafka Streams. */
+    static final class Clients {
+        private Clients() {}
+
+        public static void main(String[] args) {
+            for (String instance : List.of("a", "b")) {
+                StreamsBuilder builder = new StreamsBuilder();
+                addUp(builder.stream(INPUT, Consumed.with(Serdes.String(), Serdes.String())), PROTOCOL);
+                StreamsApp app = new StreamsApp(
+                        builder.build(),
+                        config(PROTOCOL, Path.of(args[1], instance)).withStandbyReplicas(1),
+                        KafkaCluster.at(args[0], ProcessCluster.CLIENT_TIMES));
+                app.setFailureHandler(failure -> Runtime.getRuntime().halt(1));
+                app.start();
+            }
+            KafkaStreamsSums.start(args[0], args[1]);
+        }
+    }
+}

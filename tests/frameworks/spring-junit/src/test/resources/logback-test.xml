@@ -1,0 +1,8 @@
+<configuration>
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern></encoder>
+  </appender>
+  <logger name="io.splashdam.net" level="WARN"/>
+  <root level="WARN"><appender-ref ref="out"/></root>
+</configuration>

@@ -1,0 +1,2 @@
+/** Tests the migration from Kafka Streams that docs/from-kafka-streams.md describes. */
+package io.splashdam.tests.streams.migration;

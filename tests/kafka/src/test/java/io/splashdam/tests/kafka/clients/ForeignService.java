@@ -1,0 +1,65 @@
+package io.splashdam.tests.kafka.clients;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * An external Java program that runs until it is stopped. Its class path is created by the Maven profile {@code soak}.
+ */
+final class ForeignService implements AutoCloseable {
+    private final Process process;
+    private final Path output;
+
+    private ForeignService(Process process, Path output) {
+        this.process = process;
+        this.output = output;
+    }
+
+    /**
+     * Starts the program. Skips the test if its jars do not exist.
+     *
+     * @param name of the directory in {@code tests/programs}
+     */
+    static ForeignService start(String name, Path output, String mainClass, Object... arguments) throws IOException {
+        Path jars =
+                Path.of("..", "programs", name, "target", "lib").toAbsolutePath().normalize();
+        Assumptions.assumeTrue(Files.isDirectory(jars), "skipped: no jars in " + jars + "; -Psoak -am fetches them");
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dlog4j2.level=INFO",
+                "-cp",
+                jars + "/*"));
+        command.addAll(ForeignProgram.command(mainClass, arguments));
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        return new ForeignService(process, output);
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    String output() throws IOException {
+        return Files.readString(output);
+    }
+
+    /** Stops the program with a signal, like Ctrl-C. */
+    int stop() throws InterruptedException {
+        process.destroy();
+        return process.waitFor();
+    }
+
+    @Override
+    public void close() throws Exception {
+        process.destroyForcibly().waitFor();
+    }
+}
