@@ -29,7 +29,7 @@
             <relocations>
               <relocation>
                 <pattern>org.apache.kafka.common.utils.internals.ImplicitLinkedHash</pattern>
-                <shadedPattern>io.splashdam.wire.collection.ImplicitLinkedHash</shadedPattern>
+                <shadedPattern>io.splashdam.server.wire.collection.ImplicitLinkedHash</shadedPattern>
               </relocation>
               <relocation><pattern>org.apache.kafka</pattern><shadedPattern>io.splashdam.shaded.kafka</shadedPattern></relocation>
             </relocations>

@@ -42,12 +42,13 @@
                     <include>io/splashdam/streams/Test*Topic*</include>
                     <include>io/splashdam/streams/test/**</include>
                     <include>io/splashdam/streams/processor/**/MockProcessorContext*</include>
-                    <include>io/splashdam/engine/testing/**</include>
+                    <include>io/splashdam/streams/engine/testing/**</include>
                   </includes>
                 </filter>
               </filters>
               <!-- The first matching rule applies. The rules of kafka-streams and kafka-streams-test-utils must be equal. -->
               <relocations>
+                <relocation><pattern>io.splashdam.streams.engine</pattern><shadedPattern>io.splashdam.relocated.engine</shadedPattern></relocation>
                 <relocation><pattern>io.splashdam.streams</pattern><shadedPattern>org.apache.kafka.streams</shadedPattern></relocation>
                 <relocation><pattern>io.splashdam</pattern><shadedPattern>io.splashdam.relocated</shadedPattern></relocation>
               </relocations>

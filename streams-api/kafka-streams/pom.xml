@@ -56,14 +56,14 @@
                   <artifact>io.splashdam:splashdam-streams-api</artifact>
                   <excludes>
                     <exclude>META-INF/**</exclude>
-                    <exclude>io/splashdam/embedded/**</exclude>
-                    <exclude>io/splashdam/picture/**</exclude>
-                    <exclude>io/splashdam/query/**</exclude>
+                    <exclude>io/splashdam/streams/embedded/**</exclude>
+                    <exclude>io/splashdam/streams/picture/**</exclude>
+                    <exclude>io/splashdam/streams/http/**</exclude>
                     <exclude>io/splashdam/streams/TopologyTestDriver*</exclude>
                     <exclude>io/splashdam/streams/Test*Topic*</exclude>
                     <exclude>io/splashdam/streams/test/**</exclude>
                     <exclude>io/splashdam/streams/processor/**/MockProcessorContext*</exclude>
-                    <exclude>io/splashdam/engine/testing/**</exclude>
+                    <exclude>io/splashdam/streams/engine/testing/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -75,18 +75,19 @@
                 <filter>
                   <artifact>io.splashdam:splashdam-core</artifact>
                   <includes>
-                    <include>io/splashdam/access/HttpUsers*</include>
-                    <include>io/splashdam/cluster/TopicPartition.*</include>
-                    <include>io/splashdam/cluster/security/ScramMechanism*</include>
-                    <include>io/splashdam/config/NearestKey*</include>
-                    <include>io/splashdam/config/NumericSetting*</include>
-                    <include>io/splashdam/config/Unit*</include>
-                    <include>io/splashdam/failure/**</include>
+                    <include>io/splashdam/broker/access/HttpUsers*</include>
+                    <include>io/splashdam/broker/cluster/TopicPartition.*</include>
+                    <include>io/splashdam/broker/cluster/security/ScramMechanism*</include>
+                    <include>io/splashdam/broker/config/NearestKey*</include>
+                    <include>io/splashdam/broker/config/NumericSetting*</include>
+                    <include>io/splashdam/broker/config/Unit*</include>
+                    <include>io/splashdam/broker/failure/**</include>
                   </includes>
                 </filter>
               </filters>
               <!-- The first matching rule applies. The rules of kafka-streams and kafka-streams-test-utils must be equal. -->
               <relocations>
+                <relocation><pattern>io.splashdam.streams.engine</pattern><shadedPattern>io.splashdam.relocated.engine</shadedPattern></relocation>
                 <relocation><pattern>io.splashdam.streams</pattern><shadedPattern>org.apache.kafka.streams</shadedPattern></relocation>
                 <relocation><pattern>io.splashdam</pattern><shadedPattern>io.splashdam.relocated</shadedPattern></relocation>
               </relocations>

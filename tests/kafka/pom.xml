@@ -15,7 +15,7 @@
     <maven.install.skip>true</maven.install.skip>
     <test.forks>${waiting.test.forks}</test.forks>
     <!-- Netty tracks all buffers in tests. The class Leaks reports those that were not released. -->
-    <module.test.args>-Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.net.Leaks$Detector</module.test.args>
+    <module.test.args>-Dio.netty.leakDetection.level=paranoid -Dio.netty.customResourceLeakDetector=io.splashdam.server.net.Leaks$Detector</module.test.args>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId><scope>test</scope></dependency>

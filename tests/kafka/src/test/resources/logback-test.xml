@@ -3,6 +3,6 @@
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern></encoder>
   </appender>
-  <logger name="io.splashdam.net" level="WARN"/>
+  <logger name="io.splashdam.server.net" level="WARN"/>
   <root level="WARN"><appender-ref ref="out"/></root>
 </configuration>

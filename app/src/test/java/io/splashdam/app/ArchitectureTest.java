@@ -16,17 +16,17 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule commandsDoNotKnowEachOther = slices().matching(
-                    "io.splashdam.app.(cluster|topics|groups|records|server|offsets|configs|acls|quotas|trim|logdirs|completion|secure|doctor|apply|dump|backup|reassign|elect|verify|history)..")
+                    "io.splashdam.app.(run|demo|cluster|topics|groups|records|server|offsets|configs|acls|quotas|trim|logdirs|completion|secure|doctor|apply|dump|backup|reassign|elect|verify|history)..")
             .should()
             .notDependOnEachOther();
 
     @ArchTest
-    static final ArchRule onlyTheServerCommandKnowsTheBroker = noClasses()
+    static final ArchRule onlyCommandsThatRunABrokerKnowIt = noClasses()
             .that()
-            .resideOutsideOfPackage("io.splashdam.app.server..")
+            .resideOutsideOfPackages("io.splashdam.app.server", "io.splashdam.app.run", "io.splashdam.app.demo")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.broker..", "io.splashdam.log..", "io.splashdam.local..");
+            .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.log..", "io.splashdam.broker.local..");
 
     @ArchTest
     static final ArchRule theRelocatedKafkaIsTheServersOwn =

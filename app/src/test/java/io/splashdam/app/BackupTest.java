@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.splashdam.backup.BackupFile;
-import io.splashdam.backup.Manifest;
+import io.splashdam.broker.backup.BackupFile;
+import io.splashdam.broker.backup.Manifest;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.config.AuthorizerConfig;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.AuthorizerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.splashdam.connect;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.splashdam.connect;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;

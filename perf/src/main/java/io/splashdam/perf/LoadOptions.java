@@ -9,7 +9,7 @@ import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.Measurement;
 import io.splashdam.perf.load.Meters;
 import io.splashdam.perf.load.TopicPlan;
-import io.splashdam.record.Compression;
+import io.splashdam.broker.record.Compression;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

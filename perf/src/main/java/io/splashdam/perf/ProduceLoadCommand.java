@@ -9,7 +9,7 @@ import io.splashdam.perf.kafka.ProducerPlan;
 import io.splashdam.perf.kafka.ProducerSettings;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Figures;
-import io.splashdam.record.BatchView;
+import io.splashdam.broker.record.BatchView;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

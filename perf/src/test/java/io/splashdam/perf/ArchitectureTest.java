@@ -34,5 +34,5 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.splashdam.perf.embedded..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.broker..", "io.splashdam.local..", "io.splashdam.ring..");
+            .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.local..", "io.splashdam.broker.ring..");
 }

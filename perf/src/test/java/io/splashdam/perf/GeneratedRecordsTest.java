@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.local.LocalReader;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.Compression;
-import io.splashdam.record.RecordCursor;
-import io.splashdam.record.RecordView;
+import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.Compression;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

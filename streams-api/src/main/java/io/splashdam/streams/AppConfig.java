@@ -1,11 +1,11 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.app.StreamsSettings;
-import io.splashdam.engine.runtime.Exchange;
-import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.engine.runtime.ProcessingGuarantee;
-import io.splashdam.engine.task.DefaultSerdes;
-import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.app.StreamsSettings;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TimestampExtractor;

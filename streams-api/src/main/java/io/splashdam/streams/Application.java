@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 
 /**
  * Provides the topology that {@code splashdam run --app CLASS} starts. The class needs a public constructor without

@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.kafka.ClientConfigs;
+import io.splashdam.streams.engine.kafka.ClientConfigs;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.splashdam.streams;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
-import io.splashdam.engine.app.Artifact;
+import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.errors.DefaultProductionExceptionHandler;
 import io.splashdam.streams.errors.LogAndFailExceptionHandler;
 import io.splashdam.streams.errors.LogAndFailProcessingExceptionHandler;

@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.testing.StoredRecord;
+import io.splashdam.streams.engine.testing.StoredRecord;
 import io.splashdam.streams.test.TestRecord;
 import java.time.Instant;
 import java.util.ArrayList;

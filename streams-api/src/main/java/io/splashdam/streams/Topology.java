@@ -1,15 +1,15 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.dsl.Arguments;
-import io.splashdam.engine.dsl.Graph;
-import io.splashdam.engine.dsl.UserChoices;
-import io.splashdam.engine.processor.ProcessorOperator;
-import io.splashdam.engine.serde.Codecs;
-import io.splashdam.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.engine.topology.ProcessorNode;
-import io.splashdam.engine.topology.SinkNode;
-import io.splashdam.engine.topology.SinkTopicExtractor;
-import io.splashdam.engine.topology.SourceNode;
+import io.splashdam.streams.engine.dsl.Arguments;
+import io.splashdam.streams.engine.dsl.Graph;
+import io.splashdam.streams.engine.dsl.UserChoices;
+import io.splashdam.streams.engine.processor.ProcessorOperator;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SinkTopicExtractor;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * a {@link io.splashdam.streams.errors.TopologyException}. Not thread-safe. An application runs the topology as it is
  * when the application is created.
  */
-public class Topology extends io.splashdam.engine.topology.ProcessorTopology {
+public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopology {
     private final Graph graph;
     private final @Nullable TopologyConfig config;
 

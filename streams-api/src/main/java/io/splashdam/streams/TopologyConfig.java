@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.stores.StoreSettings;
+import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Materialized;

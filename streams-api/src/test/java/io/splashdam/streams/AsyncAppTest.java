@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.embedded.TopicWriter;
-import io.splashdam.query.StateServer;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.http.StateServer;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.processor.PunctuationType;

@@ -3,8 +3,8 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.delay.Attempts;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.delay.Attempts;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.Produced;

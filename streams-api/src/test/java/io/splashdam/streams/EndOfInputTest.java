@@ -3,11 +3,11 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.kafka.KafkaCluster;
-import io.splashdam.engine.runtime.Exchange;
-import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.kafka.KafkaCluster;
-import io.splashdam.engine.runtime.Exchange;
-import io.splashdam.engine.runtime.LogAccessFailure;
-import io.splashdam.engine.runtime.ProcessingGuarantee;
-import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;

@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.stores.typed.CopiedEntries;
+import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.streams.processor.BatchingStateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.kafka.KafkaCluster;
-import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.engine.runtime.StartFailure;
-import io.splashdam.record.BatchBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.Materialized;

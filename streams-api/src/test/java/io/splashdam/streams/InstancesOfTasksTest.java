@@ -3,8 +3,8 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.embedded.TopicWriter;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;

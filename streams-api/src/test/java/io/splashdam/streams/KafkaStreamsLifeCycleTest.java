@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.TopicWriter;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.errors.LockException;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;

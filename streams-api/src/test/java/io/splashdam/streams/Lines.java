@@ -1,12 +1,12 @@
 package io.splashdam.streams;
 
-import io.splashdam.engine.task.PartitionHash;
-import io.splashdam.local.LocalClient;
-import io.splashdam.local.LocalReader;
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.RecordCursor;
-import io.splashdam.record.RecordView;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;

@@ -3,12 +3,12 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.embedded.TopicReader;
-import io.splashdam.embedded.TopicWriter;
-import io.splashdam.engine.kafka.KafkaCluster;
-import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.engine.task.PartitionHash;
+import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;

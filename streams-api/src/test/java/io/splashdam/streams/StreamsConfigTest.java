@@ -3,8 +3,8 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.engine.runtime.ProcessingGuarantee;
-import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.processor.WallclockTimestampExtractor;
 import java.nio.file.Path;
 import java.util.HashMap;

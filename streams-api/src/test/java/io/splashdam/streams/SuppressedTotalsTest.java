@@ -4,7 +4,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.record.BatchBuilder;
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.runtime.Exchange;
-import io.splashdam.engine.runtime.StartFailure;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.runtime.ProcessingFailure;
-import io.splashdam.engine.runtime.StartFailure;
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.record.Compression;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.ProcessingFailure;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.Compression;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.runtime.InputOffsets;
-import io.splashdam.engine.serde.ConfiguredSerde;
-import io.splashdam.record.BatchBuilder;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.InputOffsets;
+import io.splashdam.streams.engine.serde.ConfiguredSerde;
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.kstream.Async;

@@ -1,6 +1,6 @@
 package io.splashdam.shell;
 
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
 

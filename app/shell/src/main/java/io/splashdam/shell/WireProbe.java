@@ -63,7 +63,7 @@ public final class WireProbe implements AutoCloseable {
             this.remedy = remedy;
         }
 
-        String remedy() {
+        public String remedy() {
             return remedy;
         }
     }

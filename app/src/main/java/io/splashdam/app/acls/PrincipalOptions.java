@@ -1,6 +1,6 @@
 package io.splashdam.app.acls;
 
-import io.splashdam.access.AddressRange;
+import io.splashdam.broker.access.AddressRange;
 import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.app.backup;
 
-import io.splashdam.backup.Backup;
+import io.splashdam.broker.backup.Backup;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;

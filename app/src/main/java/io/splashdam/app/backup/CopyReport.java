@@ -1,14 +1,14 @@
 package io.splashdam.app.backup;
 
-import io.splashdam.backup.BackupException;
-import io.splashdam.backup.Progress;
-import io.splashdam.backup.Summary;
+import io.splashdam.broker.backup.BackupException;
+import io.splashdam.broker.backup.Progress;
+import io.splashdam.broker.backup.Summary;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.splashdam.app.backup;
 
-import io.splashdam.backup.Restore;
+import io.splashdam.broker.backup.Restore;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import java.nio.file.Path;

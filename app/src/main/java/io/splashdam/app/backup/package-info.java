@@ -2,7 +2,7 @@
  * {@code splashdam backup} and {@code splashdam restore}: copies of a data directory.
  *
  * <pre>
- *   BackupCommand, RestoreCommand (the flags) ─► io.splashdam.backup ─► CopyReport (progress and result)
+ *   BackupCommand, RestoreCommand (the flags) ─► io.splashdam.broker.backup ─► CopyReport (progress and result)
  * </pre>
  *
  * Both commands work on files of this machine; no address of a broker is needed.

@@ -1,11 +1,11 @@
 package io.splashdam.app.demo;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.LineSource;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.local.LocalClient;
-import io.splashdam.record.BatchBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.samples.wordcount.WordCount;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;

@@ -1,6 +1,6 @@
 package io.splashdam.app.dump;
 
-import io.splashdam.record.BatchView;
+import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,13 +1,13 @@
 package io.splashdam.app.dump;
 
 import io.splashdam.shell.ByteFormat;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.Compression;
-import io.splashdam.record.EndTransactionMarker;
-import io.splashdam.record.MalformedBatchException;
-import io.splashdam.record.RecordCursor;
-import io.splashdam.record.RecordHeader;
-import io.splashdam.record.RecordView;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.Compression;
+import io.splashdam.broker.record.EndTransactionMarker;
+import io.splashdam.broker.record.MalformedBatchException;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.broker.record.RecordView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

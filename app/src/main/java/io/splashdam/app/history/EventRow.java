@@ -1,6 +1,6 @@
 package io.splashdam.app.history;
 
-import io.splashdam.history.StateChange;
+import io.splashdam.broker.history.StateChange;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.splashdam.app.history;
 
-import io.splashdam.history.HistoryLine;
-import io.splashdam.history.StateChange;
+import io.splashdam.broker.history.HistoryLine;
+import io.splashdam.broker.history.StateChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
-import io.splashdam.quota.QuotaType;
+import io.splashdam.broker.quota.QuotaType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.PartitionsFile;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

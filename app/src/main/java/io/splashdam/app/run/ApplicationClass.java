@@ -2,7 +2,7 @@ package io.splashdam.app.run;
 
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
 import java.lang.reflect.InvocationTargetException;

@@ -1,7 +1,7 @@
 package io.splashdam.app.secure;
 
-import io.splashdam.config.SecurityDirectory;
-import io.splashdam.controller.NewUsers;
+import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.controller.NewUsers;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;

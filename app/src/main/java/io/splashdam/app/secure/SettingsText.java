@@ -1,7 +1,7 @@
 package io.splashdam.app.secure;
 
-import io.splashdam.config.NodeLogin;
-import io.splashdam.config.Secret;
+import io.splashdam.broker.config.NodeLogin;
+import io.splashdam.broker.config.Secret;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;

@@ -8,7 +8,7 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import java.io.IOException;
 import java.sql.Connection;

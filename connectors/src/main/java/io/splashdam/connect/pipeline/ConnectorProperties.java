@@ -1,6 +1,6 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.config.NumericSetting;
+import io.splashdam.broker.config.NumericSetting;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
-import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.Topology;

@@ -11,7 +11,7 @@ import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.topic.TopicSource;
-import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.Charset;

@@ -2,7 +2,7 @@ package io.splashdam.connect.runtime;
 
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
-import io.splashdam.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.LogClient;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.config.NumericSetting;
+import io.splashdam.broker.config.NumericSetting;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

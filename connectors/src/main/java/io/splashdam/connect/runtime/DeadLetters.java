@@ -1,7 +1,7 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.connect.SinkRecord;
-import io.splashdam.engine.task.Outputs;
+import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.splashdam.connect.topic;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
-import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.runtime.LogAccessFailure;
-import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.engine.runtime.ProcessingGuarantee;
-import io.splashdam.engine.runtime.RecordSource;
-import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.streams.engine.operator.Column;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.streams.engine.runtime.SourceBatch;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Arrays;

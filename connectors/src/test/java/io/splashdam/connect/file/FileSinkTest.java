@@ -3,7 +3,7 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector.Context;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.splashdam.cluster.TopicPartition;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;

@@ -11,7 +11,7 @@ import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.connect.runtime.ConnectorState;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

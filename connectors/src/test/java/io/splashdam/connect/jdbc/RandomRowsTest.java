@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

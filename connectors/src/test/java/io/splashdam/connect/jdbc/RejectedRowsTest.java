@@ -14,7 +14,7 @@ import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.connect.runtime.ConnectorState;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -4,7 +4,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.runtime.ConnectRunner;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.util.Map;
 

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.util.concurrent.CopyOnWriteArrayList;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.engine.operator.Column;
-import io.splashdam.engine.operator.RecordBatch;
-import io.splashdam.engine.runtime.LogClient;
-import io.splashdam.engine.runtime.ProcessingGuarantee;
-import io.splashdam.engine.runtime.RecordSource;
-import io.splashdam.engine.runtime.SourceBatch;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Column;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.streams.engine.runtime.SourceBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.access.AuditLog;
-import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.config.DynamicBrokerConfig;
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricSource;
+import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricSource;
 import java.time.InstantSource;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;

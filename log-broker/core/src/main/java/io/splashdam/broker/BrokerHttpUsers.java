@@ -1,11 +1,11 @@
 package io.splashdam.broker;
 
-import io.splashdam.access.AuditLog;
-import io.splashdam.access.Authorizer;
-import io.splashdam.access.Caller;
-import io.splashdam.access.HttpUsers;
-import io.splashdam.access.Permissions;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.observe.EventLine;
 import java.net.InetAddress;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;

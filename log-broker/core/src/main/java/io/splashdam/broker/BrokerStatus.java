@@ -1,9 +1,9 @@
 package io.splashdam.broker;
 
 import io.splashdam.broker.Problem.Kind;
-import io.splashdam.log.PartitionLog;
-import io.splashdam.log.TopicIdPartition;
-import io.splashdam.log.directory.LogDirectory;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.directory.LogDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.log.TopicIdPartition;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.log.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

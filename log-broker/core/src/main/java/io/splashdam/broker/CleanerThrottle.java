@@ -1,6 +1,6 @@
 package io.splashdam.broker;
 
-import io.splashdam.log.cleaner.LogCleaning;
+import io.splashdam.broker.log.cleaner.LogCleaning;
 
 /**
  * Limits the bytes per second that the log cleaner reads and writes ({@code log.cleaner.io.max.bytes.per.second}).

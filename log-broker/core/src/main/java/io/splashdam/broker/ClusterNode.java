@@ -1,13 +1,13 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.history.HistoryFiles;
-import io.splashdam.log.LogDirectoryConfig;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.observe.Metrics;
-import io.splashdam.partition.LeadershipListener;
-import io.splashdam.quorum.LocalQuorum;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.history.HistoryFiles;
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.observe.Metrics;
+import io.splashdam.broker.partition.LeadershipListener;
+import io.splashdam.broker.quorum.LocalQuorum;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package io.splashdam.broker;
 
-import io.splashdam.access.HttpUsers;
-import io.splashdam.config.ConsoleConfig;
-import io.splashdam.observe.Metrics;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.observe.Metrics;
 import java.io.IOException;
 
 /**

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.access.Caller;
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.controller.Controller;
-import io.splashdam.controller.MetadataListener;
-import io.splashdam.replication.IsrChannel;
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.MetadataListener;
+import io.splashdam.broker.replication.IsrChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;

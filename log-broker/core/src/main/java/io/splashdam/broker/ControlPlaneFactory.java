@@ -1,7 +1,7 @@
 package io.splashdam.broker;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.log.disk.Disk;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.log.disk.Disk;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ServiceLoader;

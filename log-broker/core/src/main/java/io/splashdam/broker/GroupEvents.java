@@ -1,7 +1,7 @@
 package io.splashdam.broker;
 
-import io.splashdam.coordinator.GroupListener;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.observe.EventLine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,12 +1,12 @@
 package io.splashdam.broker;
 
-import io.splashdam.failure.FailureText;
-import io.splashdam.log.PartitionMetadata;
-import io.splashdam.log.TopicIdPartition;
-import io.splashdam.log.disk.Disk;
-import io.splashdam.log.disk.LogFiles;
-import io.splashdam.partition.Partition;
-import io.splashdam.replication.Watermarks;
+import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.PartitionMetadata;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.Watermarks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.BrokerImage;
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicChanges;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.history.StateChange;
-import io.splashdam.history.StateChange.Kind;
-import io.splashdam.log.PartitionMetadata;
+import io.splashdam.broker.cluster.BrokerImage;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicChanges;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.history.StateChange;
+import io.splashdam.broker.history.StateChange.Kind;
+import io.splashdam.broker.log.PartitionMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

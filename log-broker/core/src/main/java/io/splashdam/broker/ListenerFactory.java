@@ -1,6 +1,6 @@
 package io.splashdam.broker;
 
-import io.splashdam.config.ListenerConfig;
+import io.splashdam.broker.config.ListenerConfig;
 import java.io.IOException;
 
 /**

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
 import io.splashdam.broker.metrics.TopicMetrics;
-import io.splashdam.config.DynamicBrokerConfig;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.partition.Partitions;
-import io.splashdam.ring.Ring;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.ring.Ring;
 
 /**
  * Holds the components that store the replicas of a broker.

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.log.disk.CorruptLogException;
-import io.splashdam.log.journal.WriteOutage;
-import io.splashdam.partition.Partition;
-import io.splashdam.partition.Partitions;
-import io.splashdam.ring.Ring;
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.journal.WriteOutage;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

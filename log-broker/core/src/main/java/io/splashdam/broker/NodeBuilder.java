@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.BrokerConfigSources;
-import io.splashdam.config.ClusterConfig;
-import io.splashdam.config.ConfigException;
-import io.splashdam.log.disk.FileDisk;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.BrokerConfigSources;
+import io.splashdam.broker.config.ClusterConfig;
+import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.log.disk.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

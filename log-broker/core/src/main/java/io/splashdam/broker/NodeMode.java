@@ -1,11 +1,11 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.controller.Controller;
-import io.splashdam.log.LogDirectoryConfig;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.observe.Metrics;
-import io.splashdam.partition.LeadershipListener;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.observe.Metrics;
+import io.splashdam.broker.partition.LeadershipListener;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.coordinator.routing.TransactionPeers;
-import io.splashdam.follower.LeaderConnection;
-import io.splashdam.local.BrokerRequests;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.coordinator.routing.TransactionPeers;
+import io.splashdam.broker.follower.LeaderConnection;
+import io.splashdam.broker.local.BrokerRequests;
 import java.io.IOException;
 import java.util.function.Supplier;
 

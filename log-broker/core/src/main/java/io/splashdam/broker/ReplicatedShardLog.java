@@ -1,15 +1,15 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.coordinator.AppendOutcome;
-import io.splashdam.coordinator.CoordinatorBatches;
-import io.splashdam.coordinator.CoordinatorRecord;
-import io.splashdam.coordinator.LogReplay;
-import io.splashdam.coordinator.ShardLog;
-import io.splashdam.coordinator.TransactionWrite;
-import io.splashdam.partition.Partition;
-import io.splashdam.ring.AppendCallback;
-import io.splashdam.ring.Ring;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.coordinator.AppendOutcome;
+import io.splashdam.broker.coordinator.CoordinatorBatches;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.coordinator.LogReplay;
+import io.splashdam.broker.coordinator.ShardLog;
+import io.splashdam.broker.coordinator.TransactionWrite;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.ring.AppendCallback;
+import io.splashdam.broker.ring.Ring;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.List;

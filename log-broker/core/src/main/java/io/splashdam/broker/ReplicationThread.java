@@ -1,6 +1,6 @@
 package io.splashdam.broker;
 
-import io.splashdam.follower.Scheduler;
+import io.splashdam.broker.follower.Scheduler;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.config.AuthenticationConfig;
-import io.splashdam.config.SecurityDirectory;
-import io.splashdam.log.disk.DirectoryUnusableException;
-import io.splashdam.log.disk.Disk;
-import io.splashdam.log.disk.LogFiles;
+import io.splashdam.broker.config.AuthenticationConfig;
+import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

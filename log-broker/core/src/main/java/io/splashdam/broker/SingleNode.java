@@ -1,11 +1,11 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.controller.LocalController;
-import io.splashdam.log.LogDirectoryConfig;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.partition.LeadershipListener;
-import io.splashdam.quorum.LocalQuorum;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.controller.LocalController;
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.partition.LeadershipListener;
+import io.splashdam.broker.quorum.LocalQuorum;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.Objects;

@@ -1,15 +1,15 @@
 package io.splashdam.broker;
 
-import io.splashdam.backup.BackupFile;
-import io.splashdam.backup.Manifest;
-import io.splashdam.backup.Restore;
-import io.splashdam.backup.SnapshotFolder;
-import io.splashdam.failure.FailureText;
-import io.splashdam.log.directory.DirectorySnapshot;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.log.disk.Disk;
-import io.splashdam.observe.EventLine;
-import io.splashdam.ring.Ring;
+import io.splashdam.broker.backup.BackupFile;
+import io.splashdam.broker.backup.Manifest;
+import io.splashdam.broker.backup.Restore;
+import io.splashdam.broker.backup.SnapshotFolder;
+import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.directory.DirectorySnapshot;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.splashdam.broker;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ListenerConfig;
-import io.splashdam.config.SecurityDirectory;
-import io.splashdam.local.LocalClient;
-import io.splashdam.log.disk.FileDisk;
-import io.splashdam.log.disk.MemoryDisk;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.disk.MemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.follower.LogAdjustment;
-import io.splashdam.history.StateChange;
-import io.splashdam.history.StateChange.Kind;
-import io.splashdam.log.PartitionMetadata;
-import io.splashdam.observe.EventLine;
-import io.splashdam.partition.Partition;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.follower.LogAdjustment;
+import io.splashdam.broker.history.StateChange;
+import io.splashdam.broker.history.StateChange.Kind;
+import io.splashdam.broker.log.PartitionMetadata;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.partition.Partition;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ObjLongConsumer;

@@ -1,8 +1,8 @@
 package io.splashdam.broker;
 
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricPage.Family;
-import io.splashdam.observe.MetricSource;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricPage.Family;
+import io.splashdam.broker.observe.MetricSource;
 import java.util.List;
 
 /** Metrics about the lifecycle and the problems of the broker. Available before the data directory is opened. */

@@ -1,10 +1,10 @@
 package io.splashdam.broker;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.DynamicBrokerConfig;
-import io.splashdam.config.ReplicaSettings;
-import io.splashdam.partition.Partition;
-import io.splashdam.replication.ReplicationThrottle;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.ReplicaSettings;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.ReplicationThrottle;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

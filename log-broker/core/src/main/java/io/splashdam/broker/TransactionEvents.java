@@ -1,9 +1,9 @@
 package io.splashdam.broker;
 
-import io.splashdam.coordinator.transaction.EndTransactionRequest;
-import io.splashdam.coordinator.transaction.TransactionListener;
-import io.splashdam.coordinator.transaction.TransactionState;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
+import io.splashdam.broker.coordinator.transaction.TransactionListener;
+import io.splashdam.broker.coordinator.transaction.TransactionState;
+import io.splashdam.broker.observe.EventLine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,12 +2,12 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.Features;
-import io.splashdam.cluster.Membership;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.log.TopicIdPartition;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.Features;
+import io.splashdam.broker.cluster.Membership;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.log.TopicIdPartition;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -2,13 +2,13 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.controller.Controller.Outcome;
-import io.splashdam.controller.Topics.NewTopic;
-import io.splashdam.log.disk.Disk;
-import io.splashdam.log.disk.MemoryDisk;
-import io.splashdam.ring.DelegatingDisk;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.controller.Topics.NewTopic;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.ring.DelegatingDisk;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;

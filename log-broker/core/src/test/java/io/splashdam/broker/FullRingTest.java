@@ -2,8 +2,8 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.local.LocalClient;
-import io.splashdam.ring.FullRing;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.ring.FullRing;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

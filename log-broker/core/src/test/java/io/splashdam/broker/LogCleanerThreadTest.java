@@ -3,10 +3,10 @@ package io.splashdam.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.local.GroupOffsets;
-import io.splashdam.log.PartitionLog;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.GroupOffsets;
+import io.splashdam.broker.log.PartitionLog;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

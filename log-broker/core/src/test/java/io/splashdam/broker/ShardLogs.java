@@ -1,9 +1,9 @@
 package io.splashdam.broker;
 
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.coordinator.ShardLog;
-import io.splashdam.partition.Partition;
-import io.splashdam.ring.Ring;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.coordinator.ShardLog;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.ring.Ring;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;

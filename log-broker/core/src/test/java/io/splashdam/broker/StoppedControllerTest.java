@@ -2,7 +2,7 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.ErrorCode;
+import io.splashdam.broker.cluster.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 class StoppedControllerTest {

@@ -2,12 +2,12 @@ package io.splashdam.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.TopicConfig;
-import io.splashdam.log.Durability;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.log.Durability;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

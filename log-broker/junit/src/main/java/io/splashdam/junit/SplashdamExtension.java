@@ -1,10 +1,10 @@
 package io.splashdam.junit;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.local.LocalClient;
-import io.splashdam.log.disk.FileDisk;
-import io.splashdam.log.disk.MemoryDisk;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.disk.MemoryDisk;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.splashdam.junit;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ListenerFactory.Listener;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.log.disk.Disk;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.log.disk.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;

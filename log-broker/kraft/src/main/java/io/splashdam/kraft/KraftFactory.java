@@ -2,9 +2,9 @@ package io.splashdam.kraft;
 
 import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.ControlPlaneFactory;
-import io.splashdam.config.BrokerConfig;
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.formation.PreviousEpoch;
-import io.splashdam.log.disk.Disk;
+import io.splashdam.broker.log.disk.Disk;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Objects;

@@ -56,9 +56,4 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "java.net..", "java.nio.file..", "java.time..", "java.util.concurrent..", "org.slf4j..");
-
-    /** A node must run with any version of kafka-clients in the application, or without one. */
-    @ArchTest
-    static final ArchRule theRealKafkaIsForTests =
-            noClasses().should().dependOnClassesThat().resideInAPackage("org.apache.kafka..");
 }

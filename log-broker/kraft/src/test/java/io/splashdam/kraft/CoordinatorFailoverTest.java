@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.TransactionVersion;
-import io.splashdam.local.LocalClient;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TransactionVersion;
+import io.splashdam.broker.local.LocalClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static io.splashdam.kraft.RackCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.cluster.ErrorCode;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.kraft.rpc.BlockingConnection;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;

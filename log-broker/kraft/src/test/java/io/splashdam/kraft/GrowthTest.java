@@ -3,12 +3,12 @@ package io.splashdam.kraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.access.SecurityFixtures;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.record.BatchBuilder;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.record.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

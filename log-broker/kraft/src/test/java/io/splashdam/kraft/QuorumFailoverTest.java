@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.log.disk.FileDisk;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.log.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

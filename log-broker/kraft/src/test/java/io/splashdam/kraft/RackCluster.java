@@ -1,7 +1,7 @@
 package io.splashdam.kraft;
 
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.partition.Partition;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.partition.Partition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

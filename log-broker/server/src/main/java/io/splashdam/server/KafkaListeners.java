@@ -1,27 +1,27 @@
 package io.splashdam.server;
 
-import io.splashdam.api.ApiContext;
-import io.splashdam.api.ApiRouter;
-import io.splashdam.api.FetchSessions;
-import io.splashdam.api.RequestMetrics;
-import io.splashdam.api.RequestTimer;
-import io.splashdam.api.SlowRequestLog;
+import io.splashdam.server.api.ApiContext;
+import io.splashdam.server.api.ApiRouter;
+import io.splashdam.server.api.FetchSessions;
+import io.splashdam.server.api.RequestMetrics;
+import io.splashdam.server.api.RequestTimer;
+import io.splashdam.server.api.SlowRequestLog;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ListenerFactory;
-import io.splashdam.cluster.Node;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.Endpoint;
-import io.splashdam.config.ListenerConfig;
-import io.splashdam.config.NetworkConfig;
-import io.splashdam.config.NetworkConfig.Limits;
-import io.splashdam.config.SecurityProtocol;
-import io.splashdam.login.NodeAuthentication;
-import io.splashdam.net.FrameHandler;
-import io.splashdam.net.ListenerSettings;
-import io.splashdam.net.SharedLimits;
-import io.splashdam.observe.EventLine;
-import io.splashdam.quota.ClientQuotas;
-import io.splashdam.quota.ConnectionRates;
+import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.config.NetworkConfig;
+import io.splashdam.broker.config.NetworkConfig.Limits;
+import io.splashdam.broker.config.SecurityProtocol;
+import io.splashdam.server.login.NodeAuthentication;
+import io.splashdam.server.net.FrameHandler;
+import io.splashdam.server.net.ListenerSettings;
+import io.splashdam.server.net.SharedLimits;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.quota.ClientQuotas;
+import io.splashdam.broker.quota.ConnectionRates;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class KafkaListeners implements ListenerFactory {
         FrameHandler handler = protocol == SecurityProtocol.PLAINTEXT
                 ? router
                 : ((NodeAuthentication) broker.authentication()).protect(listener.bind(), router);
-        var opened = io.splashdam.net.SocketListener.start(host, port, settings(network), common.limits(), handler);
+        var opened = io.splashdam.server.net.SocketListener.start(host, port, settings(network), common.limits(), handler);
         int boundPort = opened.address().getPort();
         Node advertised = node(broker, listener, boundPort);
         node.set(advertised);
@@ -188,7 +188,7 @@ public final class KafkaListeners implements ListenerFactory {
      * @param forget removes the listener's metrics
      * @param host the address it is bound to, for display
      */
-    record Listening(io.splashdam.net.SocketListener listener, ApiRouter router, Runnable forget, String host, int port)
+    record Listening(io.splashdam.server.net.SocketListener listener, ApiRouter router, Runnable forget, String host, int port)
             implements Listener {
         @Override
         public void close() {

@@ -1,7 +1,7 @@
 package io.splashdam.server;
 
-import io.splashdam.api.ApiRouter;
-import io.splashdam.net.SocketListener;
+import io.splashdam.server.api.ApiRouter;
+import io.splashdam.server.net.SocketListener;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.net.Leaks;
+import io.splashdam.server.net.Leaks;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -266,9 +266,9 @@ class AdministrationTest {
     void loggersAreReadOnly() throws Exception {
         ConfigResource loggers = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, String.valueOf(node));
         var config = admin.describeConfigs(List.of(loggers)).all().get().get(loggers);
-        assertThat(config.get("io.splashdam.net").value()).isNotBlank();
-        assertThat(config.get("io.splashdam.net").isReadOnly()).isTrue();
-        var change = new AlterConfigOp(new ConfigEntry("io.splashdam.net", "TRACE"), AlterConfigOp.OpType.SET);
+        assertThat(config.get("io.splashdam.server.net").value()).isNotBlank();
+        assertThat(config.get("io.splashdam.server.net").isReadOnly()).isTrue();
+        var change = new AlterConfigOp(new ConfigEntry("io.splashdam.server.net", "TRACE"), AlterConfigOp.OpType.SET);
         assertFails(
                 admin.incrementalAlterConfigs(Map.of(loggers, List.of(change))).all(), InvalidRequestException.class);
     }

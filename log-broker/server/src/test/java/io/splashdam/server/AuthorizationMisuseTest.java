@@ -1,7 +1,7 @@
 package io.splashdam.server;
 
-import static io.splashdam.access.SecurityFixtures.addAcls;
-import static io.splashdam.access.SecurityFixtures.removeAcls;
+import static io.splashdam.broker.access.SecurityFixtures.addAcls;
+import static io.splashdam.broker.access.SecurityFixtures.removeAcls;
 import static io.splashdam.server.AuthorizedBroker.fetch;
 import static io.splashdam.server.AuthorizedBroker.produce;
 import static io.splashdam.server.AuthorizedBroker.sample;
@@ -12,7 +12,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.splashdam.cluster.ErrorCode;
+import io.splashdam.broker.cluster.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

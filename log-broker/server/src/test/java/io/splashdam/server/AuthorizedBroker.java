@@ -1,7 +1,7 @@
 package io.splashdam.server;
 
-import io.splashdam.access.SampleRequest;
-import io.splashdam.access.SecurityFixtures;
+import io.splashdam.broker.access.SampleRequest;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.util.ArrayList;

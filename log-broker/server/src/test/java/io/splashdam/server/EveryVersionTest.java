@@ -3,7 +3,7 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.wire.SupportedApis;
+import io.splashdam.server.wire.SupportedApis;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.wire.SupportedApis;
+import io.splashdam.server.wire.SupportedApis;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ class HostileFramesTest {
     private Splashdam splashdam;
     private String bootstrap;
 
-    private final Logger net = (Logger) LoggerFactory.getLogger("io.splashdam.net");
+    private final Logger net = (Logger) LoggerFactory.getLogger("io.splashdam.server.net");
 
     @BeforeEach
     void open() {

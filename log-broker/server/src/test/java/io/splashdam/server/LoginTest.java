@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.splashdam.access.HttpUsers;
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.cluster.security.ScramMechanism;
-import io.splashdam.net.Leaks;
-import io.splashdam.wire.SupportedApis;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.security.ScramMechanism;
+import io.splashdam.server.net.Leaks;
+import io.splashdam.server.wire.SupportedApis;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.local.LocalReader;
-import io.splashdam.record.BatchDamage;
+import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchDamage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -178,8 +178,8 @@ class ProduceTest {
     }
 
     @ParameterizedTest
-    @EnumSource(io.splashdam.record.Compression.class)
-    void unreadableRecordsAreNotAppended(io.splashdam.record.Compression codec) {
+    @EnumSource(io.splashdam.broker.record.Compression.class)
+    void unreadableRecordsAreNotAppended(io.splashdam.broker.record.Compression codec) {
         for (BatchDamage damage : BatchDamage.values()) {
             MemoryRecords records = MemoryRecords.readableRecords(damage.batch(codec, System.currentTimeMillis()));
             assertThat(ask(request(ALL, topic(TOPIC, 0, records))).errorCode())

@@ -6,13 +6,13 @@ import static io.splashdam.server.AuthorizedBroker.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.access.SecurityFixtures;
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.cluster.security.QuotaEntity;
-import io.splashdam.quota.QuotaType;
-import io.splashdam.wire.ResponseEncoder;
-import io.splashdam.wire.SupportedApis;
-import io.splashdam.wire.ThrottleTime;
+import io.splashdam.broker.access.SecurityFixtures;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.security.QuotaEntity;
+import io.splashdam.broker.quota.QuotaType;
+import io.splashdam.server.wire.ResponseEncoder;
+import io.splashdam.server.wire.SupportedApis;
+import io.splashdam.server.wire.ThrottleTime;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ class QuotaEnforcementTest {
             for (short version = api.lowestSupportedVersion(); SupportedApis.ALL.isSupported(key, version); version++) {
                 var response = api.newResponse();
                 ThrottleTime.set(response, 1);
-                ResponseEncoder.encode(new io.splashdam.wire.RequestHeader(key, version, 0, ""), response)
+                ResponseEncoder.encode(new io.splashdam.server.wire.RequestHeader(key, version, 0, ""), response)
                         .release();
             }
         }

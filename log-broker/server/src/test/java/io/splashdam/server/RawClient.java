@@ -2,7 +2,7 @@ package io.splashdam.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.access.SecurityFixtures;
+import io.splashdam.broker.access.SecurityFixtures;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.broker.ListenerFactory.Listener;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.config.ListenerConfig;
+import io.splashdam.broker.config.ListenerConfig;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;

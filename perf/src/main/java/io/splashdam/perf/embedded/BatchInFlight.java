@@ -1,11 +1,11 @@
 package io.splashdam.perf.embedded;
 
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.local.LocalException;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.local.LocalException;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.record.Compression;
-import io.splashdam.ring.AppendCallback;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.Compression;
+import io.splashdam.broker.ring.AppendCallback;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;

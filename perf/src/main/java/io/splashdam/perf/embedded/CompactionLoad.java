@@ -1,16 +1,16 @@
 package io.splashdam.perf.embedded;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.compaction.CleanablePart;
-import io.splashdam.config.ConfigChange;
-import io.splashdam.log.PartitionLog;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.compaction.CleanablePart;
+import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.load.RecordValues;
 import io.splashdam.perf.measure.Pace;
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.ring.AppendCallback;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.ring.AppendCallback;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -212,7 +212,7 @@ public final class CompactionLoad implements AutoCloseable {
         }
 
         @Override
-        public void onRejected(io.splashdam.cluster.ErrorCode error, String message) {
+        public void onRejected(io.splashdam.broker.cluster.ErrorCode error, String message) {
             throw new IllegalStateException("Expected the broker to accept an append, but: " + error + " " + message);
         }
     }

@@ -5,7 +5,7 @@ import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.Schedule;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.record.Compression;
+import io.splashdam.broker.record.Compression;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package io.splashdam.perf.embedded;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.local.LocalClient;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.local.LocalClient;
 import io.splashdam.perf.load.TopicPlan;
 import java.nio.file.Path;
 import java.util.Map;

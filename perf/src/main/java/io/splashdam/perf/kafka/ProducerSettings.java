@@ -1,7 +1,7 @@
 package io.splashdam.perf.kafka;
 
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.record.BatchView;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

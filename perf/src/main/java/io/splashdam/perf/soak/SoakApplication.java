@@ -1,6 +1,6 @@
 package io.splashdam.perf.soak;
 
-import io.splashdam.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.kafka.soak.MixedLoad;
 import io.splashdam.streams.AppConfig;

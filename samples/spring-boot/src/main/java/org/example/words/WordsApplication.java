@@ -1,7 +1,7 @@
 package org.example.words;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;

@@ -1,9 +1,9 @@
 package io.splashdam.samples.newsfeed;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.embedded.TopicReader;
-import io.splashdam.embedded.TopicWriter;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.KeyValue;

@@ -4,7 +4,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsBuilder;

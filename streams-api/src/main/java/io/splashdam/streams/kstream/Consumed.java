@@ -1,6 +1,6 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.processor.TimestampExtractor;

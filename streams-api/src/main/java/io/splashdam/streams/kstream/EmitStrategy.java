@@ -1,6 +1,6 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.engine.time.Emit;
+import io.splashdam.streams.engine.time.Emit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,7 +6,7 @@ import io.splashdam.streams.processor.api.ProcessorSupplier;
 
 /**
  * Represents a stream whose next operator is retried for records at which it throws an exception. Only that operator
- * is repeated. A retried record has the headers of {@link io.splashdam.engine.delay.Attempts}, and later records of
+ * is repeated. A retried record has the headers of {@link io.splashdam.streams.engine.delay.Attempts}, and later records of
  * its key may overtake it. Kafka Streams does not have this interface.
  *
  * <p>Not thread-safe. Each call adds nodes to the topology; no record is processed until the application runs.

@@ -20,7 +20,7 @@ public interface TimeWindowedKStream<K, V> {
 
     /**
      * Passes the records for closed windows to a separate stream, within the same commit. They have the headers of
-     * {@link io.splashdam.engine.operator.LateRecords}. Kafka Streams does not have this method.
+     * {@link io.splashdam.streams.engine.operator.LateRecords}. Kafka Streams does not have this method.
      *
      * <pre>{@code
      * windowed.withLateRecords(late -> late.to("late"))

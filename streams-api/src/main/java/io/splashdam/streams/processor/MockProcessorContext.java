@@ -1,7 +1,7 @@
 package io.splashdam.streams.processor;
 
-import io.splashdam.engine.testing.MockSource;
-import io.splashdam.engine.testing.MockTask;
+import io.splashdam.streams.engine.testing.MockSource;
+import io.splashdam.streams.engine.testing.MockTask;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import java.io.File;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import io.splashdam.engine.serde.CodecSerde;
+import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
 import java.io.IOException;
 import org.apache.kafka.common.errors.SerializationException;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.serde;
 
-import io.splashdam.engine.serde.CodecSerde;
+import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 import java.util.function.Function;

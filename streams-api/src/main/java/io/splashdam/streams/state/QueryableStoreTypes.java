@@ -1,6 +1,6 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.engine.stores.StoreView;
+import io.splashdam.streams.engine.stores.StoreView;
 import io.splashdam.streams.state.internals.StateStoreProvider;
 
 /**

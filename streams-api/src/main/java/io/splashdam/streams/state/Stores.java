@@ -1,11 +1,11 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.engine.dsl.Arguments;
-import io.splashdam.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.engine.stores.BuiltInSuppliers;
-import io.splashdam.engine.stores.HeadersSuppliers;
-import io.splashdam.engine.stores.LruBytesStore;
-import io.splashdam.engine.topology.StoreSerdes;
+import io.splashdam.streams.engine.dsl.Arguments;
+import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.stores.BuiltInSuppliers;
+import io.splashdam.streams.engine.stores.HeadersSuppliers;
+import io.splashdam.streams.engine.stores.LruBytesStore;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
 import java.time.Duration;

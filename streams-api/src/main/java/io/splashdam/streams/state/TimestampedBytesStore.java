@@ -1,6 +1,6 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.engine.stores.typed.StoredValues;
+import io.splashdam.streams.engine.stores.typed.StoredValues;
 import org.jspecify.annotations.Nullable;
 
 /**

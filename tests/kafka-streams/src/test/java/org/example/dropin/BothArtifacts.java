@@ -1,8 +1,8 @@
 package org.example.dropin;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.embedded.TopicWriter;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import java.util.Map;

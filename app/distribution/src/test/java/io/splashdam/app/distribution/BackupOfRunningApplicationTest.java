@@ -3,9 +3,9 @@ package io.splashdam.app.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.embedded.TopicReader;
-import io.splashdam.embedded.TopicWriter;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;

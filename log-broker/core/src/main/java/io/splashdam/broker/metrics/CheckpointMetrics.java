@@ -1,10 +1,10 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.log.journal.CheckpointListener;
-import io.splashdam.observe.Counter;
-import io.splashdam.observe.Histogram;
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricSource;
+import io.splashdam.broker.log.journal.CheckpointListener;
+import io.splashdam.broker.observe.Counter;
+import io.splashdam.broker.observe.Histogram;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricSource;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 

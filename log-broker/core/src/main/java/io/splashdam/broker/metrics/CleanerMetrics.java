@@ -1,7 +1,7 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricSource;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricSource;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 

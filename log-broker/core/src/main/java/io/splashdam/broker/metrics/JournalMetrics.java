@@ -1,12 +1,12 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.log.journal.Journal;
-import io.splashdam.log.journal.JournalListener;
-import io.splashdam.observe.Counter;
-import io.splashdam.observe.EventLine;
-import io.splashdam.observe.Histogram;
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricSource;
+import io.splashdam.broker.log.journal.Journal;
+import io.splashdam.broker.log.journal.JournalListener;
+import io.splashdam.broker.observe.Counter;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.observe.Histogram;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricSource;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,15 +1,15 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricPage.Family;
-import io.splashdam.observe.MetricSource;
-import io.splashdam.partition.Leadership;
-import io.splashdam.partition.Partition;
-import io.splashdam.partition.Partitions;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricPage.Family;
+import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.partition.Leadership;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.splashdam.broker.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricPage.Family;
-import io.splashdam.observe.MetricSource;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricPage.Family;
+import io.splashdam.broker.observe.MetricSource;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,9 +1,9 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricSource;
-import io.splashdam.ring.Ring;
-import io.splashdam.ring.RingUsage;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.ring.RingUsage;
 
 /** Provides metrics about the use of the ring and of the queue between its append and flush threads. */
 public record RingMetrics(Ring ring) implements MetricSource {

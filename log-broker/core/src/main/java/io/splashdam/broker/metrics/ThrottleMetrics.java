@@ -1,9 +1,9 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricPage.Family;
-import io.splashdam.observe.MetricSource;
-import io.splashdam.replication.ReplicationThrottle;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricPage.Family;
+import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.replication.ReplicationThrottle;
 
 /** Provides the metrics of the replication throttles of a broker in a cluster. */
 public record ThrottleMetrics(ReplicationThrottle leader, ReplicationThrottle follower) implements MetricSource {

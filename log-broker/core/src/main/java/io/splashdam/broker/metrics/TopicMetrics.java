@@ -1,10 +1,10 @@
 package io.splashdam.broker.metrics;
 
-import io.splashdam.observe.Counter;
-import io.splashdam.observe.MetricPage;
-import io.splashdam.observe.MetricPage.Family;
-import io.splashdam.observe.MetricSource;
-import io.splashdam.partition.TrafficListener;
+import io.splashdam.broker.observe.Counter;
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricPage.Family;
+import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.partition.TrafficListener;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.concurrent;
 
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.access.Permissions;
-import io.splashdam.cluster.security.AclOperation;
-import io.splashdam.config.SettingCatalog;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.config.SettingCatalog;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;

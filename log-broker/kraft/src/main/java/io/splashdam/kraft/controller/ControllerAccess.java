@@ -1,14 +1,14 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.access.AuditLog;
-import io.splashdam.access.Authorizer;
-import io.splashdam.access.Permissions;
-import io.splashdam.cluster.security.AclOperation;
-import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.config.AuthorizerConfig;
+import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.LatestImage;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.observe.EventLine;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.access.AuditLog;
-import io.splashdam.access.Caller;
-import io.splashdam.config.BrokerConfig;
+import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.Forwarding;
 import org.apache.kafka.common.errors.InvalidRequestException;

@@ -1,16 +1,16 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.config.Endpoint;
+import io.splashdam.broker.config.Endpoint;
 import io.splashdam.kraft.formation.NodeStatus;
-import io.splashdam.login.NodeAuthentication;
-import io.splashdam.net.Connection;
-import io.splashdam.net.Frame;
-import io.splashdam.net.FrameHandler;
-import io.splashdam.net.ListenerSettings;
-import io.splashdam.net.Payload;
-import io.splashdam.net.PendingResponse;
-import io.splashdam.net.SharedLimits;
-import io.splashdam.net.SocketListener;
+import io.splashdam.server.login.NodeAuthentication;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.net.Frame;
+import io.splashdam.server.net.FrameHandler;
+import io.splashdam.server.net.ListenerSettings;
+import io.splashdam.server.net.Payload;
+import io.splashdam.server.net.PendingResponse;
+import io.splashdam.server.net.SharedLimits;
+import io.splashdam.server.net.SocketListener;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ClusterConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.metadata.SettingRules;
 import io.splashdam.kraft.metadata.SettingSchema;

@@ -1,9 +1,9 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.config.ClusterConfig;
+import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.raft.LatestImage;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.observe.EventLine;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ElectLeadersRequestData;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.access.Caller;
-import io.splashdam.net.Connection;
+import io.splashdam.broker.access.Caller;
+import io.splashdam.server.net.Connection;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.cluster.security.ResourceType;
+import io.splashdam.broker.cluster.security.ResourceType;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsResponseData;

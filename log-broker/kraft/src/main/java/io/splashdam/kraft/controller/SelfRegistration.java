@@ -1,7 +1,7 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.config.Endpoint;
-import io.splashdam.config.SecurityProtocol;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.SecurityProtocol;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.ControllerChannel;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.access.Permissions;
-import io.splashdam.cluster.security.AclOperation;
-import io.splashdam.cluster.security.ResourceType;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.access.Permissions;
-import io.splashdam.cluster.security.AclOperation;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.security.AclOperation;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;

@@ -1,13 +1,13 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.config.AuthorizerConfig;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.Endpoint;
-import io.splashdam.config.ListenerConfig;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.BlockingConnection;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ListGroupsRequestData;

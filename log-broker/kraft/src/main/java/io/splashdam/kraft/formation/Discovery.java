@@ -1,11 +1,11 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.config.ClusterConfig;
-import io.splashdam.config.Endpoint;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.config.ClusterConfig;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.BlockingConnection;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.common.Uuid;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.config.Endpoint;
+import io.splashdam.broker.config.Endpoint;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.MetadataRecordSerde;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.config.Endpoint;
+import io.splashdam.broker.config.Endpoint;
 import org.apache.kafka.common.Uuid;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.log.disk.Disk;
-import io.splashdam.log.disk.LogFiles;
-import io.splashdam.log.journal.CheckpointFile;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.CheckpointFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.ControlPlaneFactory;
-import io.splashdam.config.ConfigException;
-import io.splashdam.config.Endpoint;
-import io.splashdam.log.disk.CorruptLogException;
-import io.splashdam.log.disk.DirectoryUnusableException;
-import io.splashdam.log.disk.Disk;
-import io.splashdam.log.disk.LogFiles;
-import io.splashdam.log.journal.CheckpointFile;
+import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.CheckpointFile;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.FileQuorumStateStore;
 import org.apache.kafka.snapshot.FileRawSnapshotWriter;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.config.Endpoint;
+import io.splashdam.broker.config.Endpoint;
 import io.splashdam.kraft.rpc.BlockingConnection;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.clients.admin.EndpointType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;

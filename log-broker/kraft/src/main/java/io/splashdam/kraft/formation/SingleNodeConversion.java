@@ -1,17 +1,17 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ClusterConfig;
-import io.splashdam.controller.LocalController;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ClusterConfig;
+import io.splashdam.broker.controller.LocalController;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.metadata.SingleNodeRecords;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.log.disk.DirectoryUnusableException;
-import io.splashdam.log.disk.Disk;
-import io.splashdam.log.disk.LogFiles;
-import io.splashdam.log.recovery.Recovery;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.recovery.Recovery;
+import io.splashdam.broker.observe.EventLine;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.common.OffsetAndEpoch;

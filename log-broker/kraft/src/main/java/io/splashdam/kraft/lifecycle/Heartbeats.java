@@ -2,7 +2,7 @@ package io.splashdam.kraft.lifecycle;
 
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.rpc.ControllerChannel;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.observe.EventLine;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,12 +1,12 @@
 package io.splashdam.kraft.lifecycle;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.controller.MetadataListener;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.metadata.ImageConverter;
 import io.splashdam.kraft.raft.RaftNode;
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.observe.EventLine;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
 import io.splashdam.kraft.concurrent.TaskThread;
-import io.splashdam.replication.IsrChange;
-import io.splashdam.replication.IsrChannel;
+import io.splashdam.broker.replication.IsrChange;
+import io.splashdam.broker.replication.IsrChannel;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AlterPartitionRequest;

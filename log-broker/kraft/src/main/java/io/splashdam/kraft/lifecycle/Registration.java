@@ -1,8 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.Endpoint;
-import io.splashdam.config.ListenerConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.formation.JoinRefusedException;
 import io.splashdam.kraft.formation.NodeIdentity;

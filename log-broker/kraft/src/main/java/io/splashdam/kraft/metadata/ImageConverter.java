@@ -1,14 +1,14 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.cluster.BrokerImage;
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.Features;
-import io.splashdam.cluster.Membership;
-import io.splashdam.cluster.Node;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.config.BrokerConfig;
+import io.splashdam.broker.cluster.BrokerImage;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.Features;
+import io.splashdam.broker.cluster.Membership;
+import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.BrokerConfig;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.FeaturesImage;
 import org.apache.kafka.image.MetadataImage;

@@ -1,9 +1,9 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.TopicConfig;
-import io.splashdam.log.Durability;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.log.Durability;
 import java.util.Map;
 
 /** Finds out whether a broker may acknowledge records that are not on its disk. */

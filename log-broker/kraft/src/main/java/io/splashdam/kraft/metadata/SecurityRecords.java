@@ -1,10 +1,10 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.cluster.security.Acl;
-import io.splashdam.cluster.security.QuotaEntity;
-import io.splashdam.cluster.security.ScramCredential;
-import io.splashdam.cluster.security.ScramMechanism;
-import io.splashdam.cluster.security.SecurityImage;
+import io.splashdam.broker.cluster.security.Acl;
+import io.splashdam.broker.cluster.security.QuotaEntity;
+import io.splashdam.broker.cluster.security.ScramCredential;
+import io.splashdam.broker.cluster.security.ScramMechanism;
+import io.splashdam.broker.cluster.security.SecurityImage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.AccessControlEntryRecord;
 import org.apache.kafka.common.metadata.ClientQuotaRecord;

@@ -1,10 +1,10 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ConfigChange;
-import io.splashdam.config.ConfigException;
-import io.splashdam.config.DynamicBrokerConfig;
-import io.splashdam.config.TopicConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.TopicConfig;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;

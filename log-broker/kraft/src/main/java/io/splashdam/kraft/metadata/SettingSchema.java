@@ -1,10 +1,10 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ConfigDescription;
-import io.splashdam.config.ConfigSource;
-import io.splashdam.config.SettingCatalog;
-import io.splashdam.config.TopicConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ConfigDescription;
+import io.splashdam.broker.config.ConfigSource;
+import io.splashdam.broker.config.SettingCatalog;
+import io.splashdam.broker.config.TopicConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.metadata.KafkaConfigSchema;

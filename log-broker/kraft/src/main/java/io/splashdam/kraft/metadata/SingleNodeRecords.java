@@ -1,11 +1,11 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.PartitionImage;
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.cluster.TransactionVersion;
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.TopicConfig;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.TransactionVersion;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.TopicConfig;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;

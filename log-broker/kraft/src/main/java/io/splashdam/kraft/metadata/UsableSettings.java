@@ -1,8 +1,8 @@
 package io.splashdam.kraft.metadata;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ConfigException;
-import io.splashdam.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.ConfigurationsImage;
 import java.util.Collections;

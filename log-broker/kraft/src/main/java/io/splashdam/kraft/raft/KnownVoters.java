@@ -1,7 +1,7 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.config.Endpoint;
-import io.splashdam.failure.FailureText;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.formation.QuorumDirectory;
 import org.apache.kafka.common.Node;
 import java.io.IOException;

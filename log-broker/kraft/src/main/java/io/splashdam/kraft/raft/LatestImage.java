@@ -1,6 +1,6 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.observe.EventLine;
+import io.splashdam.broker.observe.EventLine;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.loader.LoaderManifest;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.config.ClusterConfig;
-import io.splashdam.config.ListenerConfig;
+import io.splashdam.broker.config.ClusterConfig;
+import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.formation.FirstVoters;
@@ -9,7 +9,7 @@ import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.formation.QuorumDirectory;
 import io.splashdam.kraft.rpc.NetworkClients;
 import io.splashdam.kraft.rpc.Ports;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;

@@ -1,9 +1,9 @@
 package io.splashdam.kraft.rpc;
 
-import io.splashdam.config.Endpoint;
-import io.splashdam.failure.FailureText;
-import io.splashdam.login.ClientLogin;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.failure.FailureText;
+import io.splashdam.server.login.ClientLogin;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
-import io.splashdam.tls.TlsContexts;
+import io.splashdam.server.tls.TlsContexts;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.kraft.concurrent.TaskThread;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.NetworkClient;

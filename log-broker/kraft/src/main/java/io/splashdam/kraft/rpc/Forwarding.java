@@ -1,6 +1,6 @@
 package io.splashdam.kraft.rpc;
 
-import io.splashdam.access.Caller;
+import io.splashdam.broker.access.Caller;
 import org.apache.kafka.common.message.EnvelopeRequestData;
 import org.apache.kafka.common.message.EnvelopeResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.rpc;
 
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ManualMetadataUpdater;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.rpc;
 
-import io.splashdam.config.Endpoint;
+import io.splashdam.broker.config.Endpoint;
 import org.apache.kafka.common.Node;
 import java.io.IOException;
 import java.net.ConnectException;

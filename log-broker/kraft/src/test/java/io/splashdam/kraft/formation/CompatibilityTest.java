@@ -2,9 +2,9 @@ package io.splashdam.kraft.formation;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.config.BrokerConfig;
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.metadata.Images;
-import io.splashdam.login.ClientSecurity;
+import io.splashdam.server.login.ClientSecurity;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.protocol.ApiMessage;

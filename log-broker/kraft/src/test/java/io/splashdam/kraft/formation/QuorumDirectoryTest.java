@@ -3,10 +3,10 @@ package io.splashdam.kraft.formation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.log.LogDirectoryConfig;
-import io.splashdam.log.directory.LogDirectory;
-import io.splashdam.log.disk.FileDisk;
-import io.splashdam.log.journal.CheckpointFile;
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.journal.CheckpointFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

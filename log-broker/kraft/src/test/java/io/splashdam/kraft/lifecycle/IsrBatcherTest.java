@@ -2,8 +2,8 @@ package io.splashdam.kraft.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.replication.IsrChange;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.replication.IsrChange;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionResponseData;

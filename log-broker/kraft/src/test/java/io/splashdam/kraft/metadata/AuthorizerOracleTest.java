@@ -2,15 +2,15 @@ package io.splashdam.kraft.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.access.AuditLog;
-import io.splashdam.access.Authorizer;
-import io.splashdam.access.Caller;
-import io.splashdam.cluster.security.Acl;
-import io.splashdam.cluster.security.AclOperation;
-import io.splashdam.cluster.security.ResourceType;
-import io.splashdam.cluster.security.SecurityImage;
-import io.splashdam.config.AuthorizerConfig;
-import io.splashdam.config.IpLiteral;
+import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.cluster.security.Acl;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.IpLiteral;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.simulation;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.config.BrokerConfig;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.metadata.ImageConverter;
 import org.apache.kafka.common.metadata.BeginTransactionRecord;
 import org.apache.kafka.common.metadata.EndTransactionRecord;
@@ -13,7 +13,7 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.server.common.KRaftVersion;
-import io.splashdam.simulation.cluster.Controllers;
+import io.splashdam.broker.simulation.cluster.Controllers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package io.splashdam.kraft.simulation;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.queue.KafkaEventQueue;
-import io.splashdam.simulation.cluster.Controllers;
+import io.splashdam.broker.simulation.cluster.Controllers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

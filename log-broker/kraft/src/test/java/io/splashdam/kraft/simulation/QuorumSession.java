@@ -2,21 +2,21 @@ package io.splashdam.kraft.simulation;
 
 import static io.splashdam.kraft.simulation.SimulatedQuorum.CONTEXT;
 
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.config.BrokerConfig;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.lifecycle.BrokerLifecycle;
 import io.splashdam.kraft.lifecycle.IsrMessages;
 import io.splashdam.kraft.lifecycle.Registration;
-import io.splashdam.replication.IsrChange;
+import io.splashdam.broker.replication.IsrChange;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.controller.BrokerSessions;
-import io.splashdam.simulation.cluster.Controllers;
-import io.splashdam.simulation.cluster.SimulatedProcess;
+import io.splashdam.broker.simulation.cluster.Controllers;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,8 +2,8 @@ package io.splashdam.kraft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.simulation.cluster.ClusterSimulation;
-import io.splashdam.simulation.cluster.Controllers;
+import io.splashdam.broker.simulation.cluster.ClusterSimulation;
+import io.splashdam.broker.simulation.cluster.Controllers;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

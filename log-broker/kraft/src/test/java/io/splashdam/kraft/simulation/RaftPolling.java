@@ -2,7 +2,7 @@ package io.splashdam.kraft.simulation;
 
 import org.apache.kafka.raft.RaftMessage;
 import org.apache.kafka.raft.RaftMessageQueue;
-import io.splashdam.simulation.cluster.SimulatedProcess;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,9 +1,9 @@
 package io.splashdam.kraft.simulation;
 
-import static io.splashdam.simulation.cluster.Controllers.CLUSTER_ID;
+import static io.splashdam.broker.simulation.cluster.Controllers.CLUSTER_ID;
 
-import io.splashdam.config.BrokerConfig;
-import io.splashdam.config.ClusterConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.kraft.controller.Controllers;
 import io.splashdam.kraft.formation.FirstVoters;
 import io.splashdam.kraft.raft.LeaderWatch;
@@ -29,7 +29,7 @@ import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.KRaftVersion;
-import io.splashdam.simulation.cluster.SimulatedProcess;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.splashdam.kraft.simulation;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.queue.EventQueue;
-import io.splashdam.simulation.cluster.SimulatedProcess;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

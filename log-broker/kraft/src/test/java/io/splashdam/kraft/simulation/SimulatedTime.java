@@ -3,7 +3,7 @@ package io.splashdam.kraft.simulation;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.ExpirationService;
-import io.splashdam.simulation.cluster.SimulatedProcess;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

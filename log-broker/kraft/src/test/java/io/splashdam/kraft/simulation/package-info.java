@@ -1,4 +1,4 @@
-/** Runs Kafka's Raft client and controller within the simulation of {@link io.splashdam.simulation.cluster}, on its thread. */
+/** Runs Kafka's Raft client and controller within the simulation of {@link io.splashdam.broker.simulation.cluster}, on its thread. */
 @NullMarked
 package io.splashdam.kraft.simulation;
 

@@ -1,12 +1,12 @@
 package io.splashdam.perf.embedded.streams;
 
-import io.splashdam.cluster.TopicImage;
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.local.LocalClient;
-import io.splashdam.local.LocalReader;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalReader;
 import io.splashdam.perf.topology.TopicAccess;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.RecordCursor;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

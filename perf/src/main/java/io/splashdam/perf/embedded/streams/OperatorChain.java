@@ -1,6 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
-import io.splashdam.record.RecordView;
+import io.splashdam.broker.record.RecordView;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.kstream.KStream;
 import java.nio.ByteBuffer;

@@ -1,13 +1,13 @@
 package io.splashdam.perf.embedded.streams;
 
-import io.splashdam.local.LocalClient;
-import io.splashdam.local.LocalReader;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalReader;
 import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.LastCounts;
 import io.splashdam.perf.workload.Workload;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.RecordCursor;
-import io.splashdam.record.RecordView;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

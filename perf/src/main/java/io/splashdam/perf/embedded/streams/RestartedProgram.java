@@ -1,9 +1,9 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.engine.task.PartitionHash;
-import io.splashdam.local.LocalClient;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.broker.local.LocalClient;
 import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.Workload;

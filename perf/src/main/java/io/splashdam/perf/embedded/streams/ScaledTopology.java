@@ -1,6 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
-import io.splashdam.record.RecordView;
+import io.splashdam.broker.record.RecordView;
 import io.splashdam.streams.kstream.KStream;
 
 /** A topology of {@code perf scale} with its input and its check. An input's value and timestamp are its index. */

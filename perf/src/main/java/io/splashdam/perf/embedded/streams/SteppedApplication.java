@@ -1,15 +1,15 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
-import io.splashdam.local.LocalReader;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.broker.local.LocalReader;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.measure.Meter;
 import io.splashdam.perf.measure.Pace;
 import io.splashdam.perf.measure.ProcessFigures;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.RecordCursor;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;

@@ -1,7 +1,7 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.measure.Pace;

@@ -1,11 +1,11 @@
 package io.splashdam.perf.embedded.streams;
 
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.engine.task.PartitionHash;
-import io.splashdam.local.LocalClient;
-import io.splashdam.local.LocalException;
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.ring.AppendCallback;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalException;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.ring.AppendCallback;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.processor.api;
 
-import io.splashdam.engine.testing.MockSource;
-import io.splashdam.engine.testing.MockTask;
+import io.splashdam.streams.engine.testing.MockSource;
+import io.splashdam.streams.engine.testing.MockTask;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.Punctuator;

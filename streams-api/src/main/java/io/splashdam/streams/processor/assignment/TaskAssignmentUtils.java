@@ -1,8 +1,8 @@
 package io.splashdam.streams.processor.assignment;
 
-import io.splashdam.engine.assignment.AssignmentCheck;
-import io.splashdam.engine.assignment.Placement;
-import io.splashdam.engine.assignment.RackPlacement;
+import io.splashdam.streams.engine.assignment.AssignmentCheck;
+import io.splashdam.streams.engine.assignment.Placement;
+import io.splashdam.streams.engine.assignment.RackPlacement;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
 import java.util.HashMap;

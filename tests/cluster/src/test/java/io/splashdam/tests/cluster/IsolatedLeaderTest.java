@@ -2,7 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ClusterImage;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;

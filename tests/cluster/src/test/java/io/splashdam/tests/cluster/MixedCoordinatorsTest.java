@@ -3,8 +3,8 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.tests.cluster.NodeProcess.Roles;
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.TransactionVersion;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TransactionVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.tests.cluster.NodeProcess.Roles;
-import io.splashdam.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ClusterImage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

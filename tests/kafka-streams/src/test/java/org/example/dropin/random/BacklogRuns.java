@@ -3,7 +3,7 @@ package org.example.dropin.random;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.embedded.Embedded;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.processor.assignment.assignors;
 
-import io.splashdam.engine.assignment.Placement;
+import io.splashdam.streams.engine.assignment.Placement;
 import io.splashdam.streams.processor.assignment.ApplicationState;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
 import io.splashdam.streams.processor.assignment.KafkaStreamsAssignment;

@@ -2,7 +2,7 @@ package io.splashdam.tests.streams.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.Topology;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.splashdam.tests.streams.differential;
 
-import io.splashdam.engine.task.PartitionHash;
+import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

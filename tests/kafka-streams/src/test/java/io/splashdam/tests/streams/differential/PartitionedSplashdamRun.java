@@ -1,9 +1,9 @@
 package io.splashdam.tests.streams.differential;
 
-import io.splashdam.engine.runtime.Exchange;
-import io.splashdam.engine.task.DefaultSerdes;
-import io.splashdam.engine.testing.PartitionedDriver;
-import io.splashdam.engine.testing.PartitionedDriver.Piped;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.testing.PartitionedDriver;
+import io.splashdam.streams.engine.testing.PartitionedDriver.Piped;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

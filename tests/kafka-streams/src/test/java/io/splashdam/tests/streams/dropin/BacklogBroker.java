@@ -3,9 +3,9 @@ package io.splashdam.tests.streams.dropin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.TopicPartition;
-import io.splashdam.local.LocalClient;
-import io.splashdam.local.LocalReader;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

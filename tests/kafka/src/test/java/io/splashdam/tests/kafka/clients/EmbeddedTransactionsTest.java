@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.local.LocalClient;
-import io.splashdam.local.LocalException;
-import io.splashdam.local.LocalGroupMember;
-import io.splashdam.local.LocalReader;
-import io.splashdam.local.LocalTransactionalProducer;
-import io.splashdam.record.BatchBuilder;
-import io.splashdam.record.BatchView;
-import io.splashdam.record.RecordCursor;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalException;
+import io.splashdam.broker.local.LocalGroupMember;
+import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.local.LocalTransactionalProducer;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -178,10 +178,10 @@ class EmbeddedTransactionsTest {
         LocalTransactionalProducer transactions = local.transactional("id");
         transactions.begin();
         transactions.append("t", 0, batch("a"));
-        transactions.sendOffsets(asMember, Map.of(new io.splashdam.cluster.TopicPartition("t", 0), 1L));
+        transactions.sendOffsets(asMember, Map.of(new io.splashdam.broker.cluster.TopicPartition("t", 0), 1L));
         transactions.commit().join();
         assertThat(local.groupOffsets().committed("g").join())
-                .containsEntry(new io.splashdam.cluster.TopicPartition("t", 0), 1L);
+                .containsEntry(new io.splashdam.broker.cluster.TopicPartition("t", 0), 1L);
         Admin admin = admin();
         clients.add(admin);
         // The member itself may still return a response that it requested before.
@@ -201,7 +201,7 @@ class EmbeddedTransactionsTest {
                 .isEmpty());
         transactions.begin();
         transactions.append("t", 0, batch("late"));
-        transactions.sendOffsets(asMember, Map.of(new io.splashdam.cluster.TopicPartition("t", 0), 2L));
+        transactions.sendOffsets(asMember, Map.of(new io.splashdam.broker.cluster.TopicPartition("t", 0), 2L));
         assertThatThrownBy(() -> transactions.commit().join())
                 .hasCauseInstanceOf(LocalException.class)
                 .satisfies(e -> assertThat(((LocalException) e.getCause()).error())

@@ -2,9 +2,9 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.access.SecurityFixtures;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.config.AuthorizerConfig;
+import io.splashdam.broker.config.AuthorizerConfig;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.kill.BrokerProcess;
+import io.splashdam.server.kill.BrokerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.partition.AppendRule;
-import io.splashdam.ring.AppendCallback;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.ring.AppendCallback;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

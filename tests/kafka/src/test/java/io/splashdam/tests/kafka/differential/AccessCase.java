@@ -1,6 +1,6 @@
 package io.splashdam.tests.kafka.differential;
 
-import io.splashdam.access.SampleRequest;
+import io.splashdam.broker.access.SampleRequest;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

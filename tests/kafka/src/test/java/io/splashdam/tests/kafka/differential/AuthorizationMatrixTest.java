@@ -2,11 +2,11 @@ package io.splashdam.tests.kafka.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.access.SecurityFixtures;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.security.Acl;
-import io.splashdam.config.AuthorizerConfig;
-import io.splashdam.foreign.KafkaProcess;
+import io.splashdam.broker.cluster.security.Acl;
+import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.server.RawClient;
 import java.nio.file.Files;
 import java.nio.file.Path;

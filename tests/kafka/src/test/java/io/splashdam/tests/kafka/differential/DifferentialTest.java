@@ -3,7 +3,7 @@ package io.splashdam.tests.kafka.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.foreign.KafkaProcess;
+import io.splashdam.broker.process.KafkaProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

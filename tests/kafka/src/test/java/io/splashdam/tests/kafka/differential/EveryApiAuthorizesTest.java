@@ -3,10 +3,10 @@ package io.splashdam.tests.kafka.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.cluster.ClusterImage;
-import io.splashdam.cluster.ErrorCode;
-import io.splashdam.config.AuthorizerConfig;
-import io.splashdam.wire.SupportedApis;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.server.wire.SupportedApis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,0 @@
-package io.splashdam.backup;
-
-/** Receives how far a backup or a restore has come. */
-public interface Progress {
-    /** Called after each piece that was copied, by the copying thread. */
-    void copied(long bytes, long totalBytes);
-}

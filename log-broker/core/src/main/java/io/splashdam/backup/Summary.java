@@ -1,8 +1,0 @@
-package io.splashdam.backup;
-
-/** Describes what a backup or restore has copied. */
-public record Summary(int files, long bytes) {
-    static Summary of(Manifest manifest) {
-        return new Summary(manifest.files().size(), manifest.bytes());
-    }
-}

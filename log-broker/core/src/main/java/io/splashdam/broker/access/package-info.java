@@ -1,0 +1,13 @@
+/**
+ * Decides what clients may do, and records refusals and changes in the audit log.
+ *
+ * <pre>
+ *   ACLs of the current image ─► AclIndex ─► Authorizer ─► Permissions of one Caller ─ refusal ─► AuditLog
+ * </pre>
+ *
+ * <p>All classes are thread-safe. Each decision uses one immutable index, so it never sees a part of a change.
+ */
+@NullMarked
+package io.splashdam.broker.access;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,320 @@
+package io.splashdam.broker.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.backup.BackupException.Reason;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies a data directory to another place, while its broker runs or while it is stopped.
+ *
+ * <p>A running broker makes a snapshot first: hard links to all files as they are at one moment. The files of a stopped
+ * broker are copied directly, and no broker can start meanwhile. The copy gets its name when it is complete, so a
+ * backup that was killed leaves only a folder that ends in {@code .incomplete}, which the next backup to the same place
+ * replaces.
+ *
+ * <p>To be used in another process than the broker's: on POSIX systems, looking at a file lock of one's own process
+ * releases it.
+ */
+public final class Backup {
+    static final String IDENTITY = "splashdam.properties";
+    static final String LOCK = "lock";
+
+    /** The marker of a secured directory. The private keys in {@code security} are not part of a backup. */
+    private static final String SECURED = "secured";
+
+    /** What a data directory consists of. Anything else there belongs to somebody else. */
+    private static final List<String> CONTENT = List.of(SECURED, IDENTITY, "checkpoint", "journal", "logs", "metadata");
+
+    /** Only the nodes of a cluster have this file. */
+    private static final String CLUSTER_IDENTITY = "quorum/node.properties";
+
+    private static final String INCOMPLETE = ".incomplete";
+    private static final long POLL_NS = Duration.ofMillis(20).toNanos();
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
+
+    private final Path data;
+    private final Path target;
+    private final Duration timeout;
+    private final Progress progress;
+
+    private Backup(Path data, Path target, Duration timeout, Progress progress) {
+        this.data = data;
+        this.target = target;
+        this.timeout = timeout;
+        this.progress = progress;
+    }
+
+    /**
+     * Returns when the backup is complete and on the disk.
+     *
+     * @param data the broker's data directory
+     * @param target a folder that does not exist yet or is empty
+     * @param timeout how long a running broker may take for the snapshot
+     * @throws BackupException with one line for the user
+     */
+    public static Summary take(Path data, Path target, Duration timeout, Progress progress) throws IOException {
+        return new Backup(data, withoutLinks(target.toAbsolutePath()), timeout, progress).take();
+    }
+
+    /** Resolves the symbolic links in the part of the path that exists. */
+    private static Path withoutLinks(Path path) throws IOException {
+        Path parent = path.getParent();
+        return parent == null || Files.exists(path)
+                ? path.toRealPath()
+                : withoutLinks(parent).resolve(path.getFileName()).normalize();
+    }
+
+    private Summary take() throws IOException {
+        if (Files.isDirectory(data) && !Files.isWritable(data)) {
+            throw new BackupException(
+                    Reason.FAILED, "this user cannot write to " + data + ": run this command as the broker's user");
+        }
+        if (Files.exists(data.resolve(Restore.INCOMPLETE))) {
+            throw new BackupException(
+                    Reason.CONFLICT, data + " is incomplete, because a restore did not finish: run the restore again");
+        }
+        requireSingleNode();
+        if (!Files.exists(data.resolve(IDENTITY))) {
+            throw new BackupException(Reason.NOT_FOUND, data + " has no data of a broker: name the broker's directory");
+        }
+        if (target.startsWith(data.toRealPath())) {
+            throw new BackupException(
+                    Reason.CONFLICT, target + " is inside the data directory: choose a folder on another disk");
+        }
+        requireFree();
+        SnapshotFolder snapshots = new SnapshotFolder(data);
+        try (FileChannel lock = lock(snapshots)) {
+            requireOwner(snapshots);
+            try (FileChannel stopped = SnapshotFolder.tryLock(data.resolve(LOCK))) {
+                return stopped == null ? ofRunningBroker(snapshots) : copy(data, ofStoppedBroker(), () -> true);
+            } finally {
+                snapshots.delete();
+            }
+        }
+    }
+
+    /** A restored node of a cluster would have forgotten the votes and records that it has acknowledged since. */
+    private void requireSingleNode() throws BackupException {
+        if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
+            throw new BackupException(
+                    Reason.CONFLICT,
+                    data + " belongs to a cluster, and only single nodes have backups: if a node loses its disk,"
+                            + " start it with an empty directory, and it copies its replicas from the others");
+        }
+    }
+
+    private void requireFree() throws IOException {
+        if (Files.exists(target) && (!Files.isDirectory(target) || !isEmpty(target))) {
+            throw new BackupException(
+                    Reason.CONFLICT, target + " exists and is not empty: choose a new folder for each backup");
+        }
+    }
+
+    static boolean isEmpty(Path directory) throws IOException {
+        try (var names = Files.newDirectoryStream(directory)) {
+            return !names.iterator().hasNext();
+        }
+    }
+
+    /** The broker cannot write its answer into the folder of another user. */
+    private void requireOwner(SnapshotFolder snapshots) throws IOException {
+        UserPrincipal owner = Files.getOwner(data.resolve(IDENTITY));
+        if (!owner.equals(Files.getOwner(snapshots.lock()))) {
+            snapshots.delete();
+            throw new BackupException(
+                    Reason.FAILED,
+                    "the data in " + data + " belongs to the user " + owner.getName()
+                            + ": run this command as that user");
+        }
+    }
+
+    /** Waits a moment, because the broker locks the folder while it deletes what an earlier backup has left. */
+    private FileChannel lock(SnapshotFolder snapshots) throws IOException {
+        FileChannel[] lock = new FileChannel[1];
+        if (!await(LOCK_TIMEOUT, () -> (lock[0] = tryLock(snapshots)) != null)) {
+            throw new BackupException(Reason.CONFLICT, "another backup of " + data + " is running: wait until it ends");
+        }
+        return lock[0];
+    }
+
+    private static @Nullable FileChannel tryLock(SnapshotFolder snapshots) throws IOException {
+        try {
+            return snapshots.tryLock();
+        } catch (NoSuchFileException | FileAlreadyExistsException e) {
+            // The broker has just deleted the folder.
+            return null;
+        }
+    }
+
+    private interface Condition {
+        boolean isMet() throws IOException;
+    }
+
+    private static boolean await(Duration timeout, Condition condition) throws IOException {
+        long startNs = System.nanoTime();
+        while (!condition.isMet()) {
+            if (System.nanoTime() - startNs > timeout.toNanos()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return true;
+    }
+
+    private Summary ofRunningBroker(SnapshotFolder snapshots) throws IOException {
+        DurableFiles.deleteTree(snapshots.snapshot());
+        Files.deleteIfExists(snapshots.failure());
+        Files.createFile(snapshots.request());
+        if (!await(timeout, () -> Files.exists(snapshots.snapshot()) || Files.exists(snapshots.failure()))) {
+            throw new BackupException(
+                    Reason.TIMED_OUT,
+                    "the broker of " + data + " made no snapshot within " + timeout.toSeconds()
+                            + " s: look at its log, or allow more time with --timeout-ms");
+        }
+        if (Files.exists(snapshots.failure())) {
+            throw new BackupException(
+                    Reason.FAILED,
+                    "the broker of " + data + " could not make a snapshot: "
+                            + Files.readString(snapshots.failure(), UTF_8));
+        }
+        Manifest snapshot = Manifest.read(snapshots.snapshot());
+        return copy(snapshots.snapshot(), snapshot.files(), () -> Files.exists(snapshots.snapshot()));
+    }
+
+    private List<BackupFile> ofStoppedBroker() throws IOException {
+        List<BackupFile> files = new ArrayList<>();
+        for (String name : CONTENT) {
+            Path root = data.resolve(name);
+            for (Path path :
+                    Files.exists(root) ? DurableFiles.tree(root, FileVisitOption.FOLLOW_LINKS) : List.<Path>of()) {
+                if (Files.isRegularFile(path)) {
+                    String relative = data.relativize(path).toString().replace('\\', '/');
+                    files.add(new BackupFile(relative, Files.size(path)));
+                }
+            }
+        }
+        return files;
+    }
+
+    /** @param isValid false if the broker was restarted, which may have changed the ends of linked files */
+    private Summary copy(Path source, List<BackupFile> files, BooleanSupplier isValid) throws IOException {
+        Path incomplete = target.resolveSibling(target.getFileName() + INCOMPLETE);
+        DurableFiles.deleteTree(incomplete);
+        begin(incomplete);
+        Manifest manifest;
+        try {
+            manifest = new Copy(source, incomplete, files, progress).run();
+            if (!isValid.getAsBoolean()) {
+                throw new NoSuchFileException(source.toString());
+            }
+            manifest.write(incomplete);
+            DurableFiles.forceDirectory(incomplete);
+        } catch (IOException e) {
+            // A partial copy is useless, and it may have filled the disk.
+            DurableFiles.deleteTree(incomplete);
+            if (!isValid.getAsBoolean()) {
+                throw new BackupException(Reason.FAILED, "the broker was restarted during the backup: run it again");
+            }
+            throw e;
+        }
+        publish(incomplete);
+        return Summary.of(manifest);
+    }
+
+    /**
+     * Creates the folder for the copy. An existing target is renamed, so that it keeps its permissions, and so that a
+     * mount point is rejected before anything is copied.
+     */
+    private void begin(Path incomplete) throws IOException {
+        requireFree();
+        if (!Files.exists(target)) {
+            Files.createDirectories(incomplete);
+            return;
+        }
+        try {
+            Files.move(target, incomplete, StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileSystemException e) {
+            throw new BackupException(
+                    Reason.CONFLICT,
+                    target + " is a mount point, or this user cannot rename it: choose a new folder inside it");
+        }
+    }
+
+    private void publish(Path complete) throws IOException {
+        try {
+            Files.move(complete, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (DirectoryNotEmptyException | FileAlreadyExistsException e) {
+            throw new BackupException(
+                    Reason.CONFLICT, target + " is no longer empty; the complete backup is in " + complete);
+        }
+        DurableFiles.forceDirectory(target.resolveSibling("."));
+    }
+
+    /** Copies files with the directories that they need, and returns when they are on the disk. */
+    record Copy(Path source, Path target, List<BackupFile> files, Progress progress) {
+        Manifest run() throws IOException {
+            if (files.stream().anyMatch(file -> file.path().equals(SECURED))) {
+                hideFromOthers();
+            }
+
+            long total = new Manifest(files).bytes();
+            long[] done = new long[1];
+            Set<Path> directories = new HashSet<>(Set.of(target));
+            List<BackupFile> copied = new ArrayList<>(files.size());
+            for (BackupFile file : files) {
+                createDirectories(file.path(), directories);
+                int crc = DurableFiles.copy(
+                        source.resolve(file.path()), target.resolve(file.path()), file.bytes(), bytes -> {
+                            done[0] += bytes;
+                            progress.copied(done[0], total);
+                        });
+                copied.add(new BackupFile(file.path(), file.bytes(), crc));
+            }
+            for (Path each : directories) {
+                DurableFiles.forceDirectory(each);
+            }
+            return new Manifest(copied);
+        }
+
+        /** The copy contains the records and credentials that {@code splashdam secure} has hidden from other users of the machine. */
+        private void hideFromOthers() throws IOException {
+            try {
+                Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(target));
+                permissions.removeAll(PosixFilePermissions.fromString("------rwx"));
+                Files.setPosixFilePermissions(target, permissions);
+            } catch (UnsupportedOperationException | FileSystemException e) {
+                // The file system has no such permissions, or the folder is a volume whose owner has chosen them.
+            }
+        }
+
+        private void createDirectories(String path, Set<Path> created) throws IOException {
+            for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+                Path directory = target.resolve(path.substring(0, slash));
+                if (created.add(directory)) {
+                    Files.createDirectories(directory);
+                }
+            }
+        }
+    }
+}

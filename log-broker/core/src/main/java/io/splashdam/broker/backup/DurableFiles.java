@@ -1,0 +1,93 @@
+package io.splashdam.broker.backup;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/** File operations that survive a crash once they have returned. */
+final class DurableFiles {
+    private static final int BUFFER_BYTES = 1 << 20;
+
+    private DurableFiles() {}
+
+    static void write(Path path, byte[] bytes) throws IOException {
+        try (FileChannel file = create(path)) {
+            ByteBuffer buffer = ByteBuffer.wrap(bytes);
+            while (buffer.hasRemaining()) {
+                file.write(buffer);
+            }
+            file.force(true);
+        }
+    }
+
+    private static FileChannel create(Path path) throws IOException {
+        return FileChannel.open(
+                path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+    }
+
+    /**
+     * Copies the first {@code bytes} bytes of a file.
+     *
+     * @param copied receives the number of bytes of each step
+     * @return their CRC-32C
+     * @throws EOFException when the file is shorter
+     */
+    static int copy(Path from, Path to, long bytes, LongConsumer copied) throws IOException {
+        CRC32C crc = new CRC32C();
+        // Direct buffers would accumulate, one for each file, because a copy rarely causes a garbage collection.
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.max(1, Math.min(BUFFER_BYTES, bytes)));
+        try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
+                FileChannel target = create(to)) {
+            for (long left = bytes; left > 0; ) {
+                buffer.clear().limit((int) Math.min(buffer.capacity(), left));
+                int read = source.read(buffer);
+                if (read < 0) {
+                    throw new EOFException(from + " has " + source.size() + " bytes, but " + bytes + " were expected");
+                }
+                crc.update(buffer.flip());
+                buffer.rewind();
+                while (buffer.hasRemaining()) {
+                    target.write(buffer);
+                }
+                left -= read;
+                copied.accept(read);
+            }
+            target.force(true);
+        }
+        return (int) crc.getValue();
+    }
+
+    /** Forces the names in a directory to the disk. */
+    static void forceDirectory(Path directory) throws IOException {
+        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
+            names.force(true);
+        }
+    }
+
+    /** Deletes a file or a directory with its content, if it exists. */
+    static void deleteTree(Path root) throws IOException {
+        if (Files.exists(root)) {
+            List<Path> all = tree(root);
+            for (int i = all.size() - 1; i >= 0; i--) {
+                Files.deleteIfExists(all.get(i));
+            }
+        }
+    }
+
+    /** Returns the file or directory and all that is in it; a directory comes before its content. */
+    static List<Path> tree(Path root, FileVisitOption... options) throws IOException {
+        try (Stream<Path> all = Files.walk(root, options)) {
+            return all.sorted(Comparator.naturalOrder()).toList();
+        }
+    }
+}

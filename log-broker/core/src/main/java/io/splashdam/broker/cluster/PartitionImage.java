@@ -1,0 +1,31 @@
+package io.splashdam.broker.cluster;
+
+import java.util.List;
+
+/**
+ * Holds the replicas and the leader of a partition, as the controller has committed them.
+ *
+ * @param replicas the ids of the assigned brokers; the first is the preferred leader
+ * @param isr the in-sync replicas
+ * @param leader the id of the leader, or {@link #NO_LEADER}
+ * @param leaderEpoch increases with each election (KIP-101)
+ * @param partitionEpoch increases with each change of this object (KIP-497)
+ * @param eligibleLeaders replicas outside the ISR that have all committed records (KIP-966)
+ * @param lastKnownEligibleLeaders replicas that were eligible until they shut down uncleanly
+ */
+public record PartitionImage(
+        List<Integer> replicas,
+        List<Integer> isr,
+        int leader,
+        int leaderEpoch,
+        int partitionEpoch,
+        List<Integer> eligibleLeaders,
+        List<Integer> lastKnownEligibleLeaders) {
+    /** The leader of a partition that is offline. */
+    public static final int NO_LEADER = -1;
+
+    /** Creates a partition without eligible leader replicas. */
+    public PartitionImage(List<Integer> replicas, List<Integer> isr, int leader, int leaderEpoch, int partitionEpoch) {
+        this(replicas, isr, leader, leaderEpoch, partitionEpoch, List.of(), List.of());
+    }
+}

@@ -1,0 +1,207 @@
+package io.splashdam.broker.compaction;
+
+import io.splashdam.broker.producer.LastRecord;
+import io.splashdam.broker.record.BatchRewriter;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.MalformedBatchException;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which records of a compacted log are kept, batch by batch, from the log start offset to the end of the part
+ * that is being cleaned. The rules are those of Kafka:
+ * <ul>
+ * <li>The newest record of each key is kept.
+ * <li>Tombstones are kept until the delete horizon of their batch, which the first cleaning sets (KIP-534). The same
+ * applies to transaction markers whose transaction has no records left.
+ * <li>The last batch of each producer and the last batch of the cleaned part are kept, if necessary without records.
+ * </ul>
+ *
+ * <p>Offsets never change. Owned by one thread.
+ *
+ * <p>If some records of a batch cannot be decoded, the batch is rewritten with the records before them. Consumers then
+ * no longer stop at this batch.
+ */
+public final class BatchFilter {
+    private static final long NO_HORIZON = -1;
+
+    private final KeyOffsets keys;
+    private final Transactions.AbortedBatches aborted;
+    private final Transactions.OpenProducers open = new Transactions.OpenProducers();
+    private final Map<Long, LastRecord> producers;
+    private final long end;
+    private final long nowMs;
+    private final long deleteRetentionMs;
+    private final RecordCursor cursor = RecordCursor.skippingDamage();
+    private final BatchRewriter rewriter = new BatchRewriter();
+    private final BitSet survivors = new BitSet();
+
+    private long removedRecords;
+    private @Nullable MalformedBatchException damage;
+
+    /**
+     * Creates a filter for one cleaning of a log.
+     *
+     * @param end the end of the part that is being cleaned; batches from here on are kept unchanged
+     * @param deleteRetentionMs the setting {@code delete.retention.ms}
+     */
+    public BatchFilter(
+            KeyOffsets keys,
+            Transactions transactions,
+            Map<Long, LastRecord> producers,
+            long end,
+            long nowMs,
+            long deleteRetentionMs) {
+        this.keys = keys;
+        this.aborted = transactions.abortedBatches();
+        this.producers = producers;
+        this.end = end;
+        this.nowMs = nowMs;
+        this.deleteRetentionMs = deleteRetentionMs;
+    }
+
+    /** Specifies what happens to a batch. */
+    public enum BatchRetention {
+        /** The batch is kept unchanged. */
+        KEEP,
+        /** The batch is removed. */
+        DROP,
+        /** The batch is replaced by {@link #rewritten}. */
+        REWRITE
+    }
+
+    /** Decides on the next batch. Batches must be passed in the order of their offsets. */
+    public BatchRetention decide(BatchView batch) {
+        damage = null;
+        if (batch.baseOffset() >= end) {
+            return BatchRetention.KEEP;
+        }
+        return batch.isControl() ? decideMarker(batch) : decideRecords(batch);
+    }
+
+    /**
+     * Returns the batch that replaces the last one, after {@link BatchRetention#REWRITE}. Valid until the next call of {@link
+     * #decide}.
+     */
+    public ByteBuffer rewritten() {
+        return rewriter.result();
+    }
+
+    /**
+     * Returns why some records of the last batch could not be decoded, or null if all could. The undecodable records
+     * are removed.
+     */
+    public @Nullable MalformedBatchException damage() {
+        return damage;
+    }
+
+    /** Returns the number of records that have been removed so far. */
+    public long removedRecords() {
+        return removedRecords;
+    }
+
+    private BatchRetention decideMarker(BatchView batch) {
+        boolean endsNothing = open.removeIfEmpty(batch);
+        if (!endsNothing && batch.count() > 0) {
+            return BatchRetention.KEEP;
+        }
+        if (!batch.hasDeleteHorizon() && batch.count() > 0) {
+            return rewriteAll(batch, nowMs + deleteRetentionMs);
+        }
+        // Unlike Kafka, the marker is kept in the batch, because recovery needs it to restore the producer's epoch.
+        boolean isNeeded = isLastOfProducer(batch) || batch.nextOffset() == end;
+        return isHorizonPassed(batch) && !isNeeded ? drop(batch) : BatchRetention.KEEP;
+    }
+
+    private BatchRetention decideRecords(BatchView batch) {
+        open.add(batch);
+        if (batch.count() == 0 || aborted.isAborted(batch)) {
+            return dropOrEmpty(batch);
+        }
+        boolean keepsTombstones = !batch.hasDeleteHorizon() || !isHorizonPassed(batch);
+        int kept = 0;
+        boolean hasTombstone = false;
+        survivors.clear();
+        cursor.open(batch);
+        for (int index = 0; cursor.next(); index++) {
+            if (survives(cursor.record(), keepsTombstones)) {
+                survivors.set(index);
+                kept++;
+                hasTombstone |= !cursor.record().hasValue();
+            }
+        }
+        damage = cursor.damage();
+        if (kept == 0) {
+            return dropOrEmpty(batch);
+        }
+        boolean needsHorizon = hasTombstone && !batch.hasDeleteHorizon();
+        if (kept == batch.count() && !needsHorizon && damage == null) {
+            return BatchRetention.KEEP;
+        }
+        removedRecords += batch.count() - kept;
+        rewriter.begin(batch, needsHorizon ? nowMs + deleteRetentionMs : NO_HORIZON);
+        cursor.restart();
+        for (int index = 0; cursor.next(); index++) {
+            if (survivors.get(index)) {
+                rewriter.retain(cursor.record());
+            }
+        }
+        rewriter.build();
+        return BatchRetention.REWRITE;
+    }
+
+    /**
+     * Returns whether a record is kept. Records without a key are removed: they were written before the topic was
+     * compacted.
+     */
+    private boolean survives(RecordView record, boolean keepsTombstones) {
+        ByteBuffer key = record.key();
+        return key != null && (record.hasValue() || keepsTombstones) && record.offset() >= keys.get(key);
+    }
+
+    private BatchRetention rewriteAll(BatchView batch, long horizonMs) {
+        rewriter.begin(batch, horizonMs);
+        cursor.open(batch);
+        while (cursor.next()) {
+            rewriter.retain(cursor.record());
+        }
+        rewriter.build();
+        return BatchRetention.REWRITE;
+    }
+
+    /** Returns whether the delete horizon has passed. A batch with a delete horizon stores it as its base timestamp. */
+    private boolean isHorizonPassed(BatchView batch) {
+        return batch.baseTimestamp() <= nowMs;
+    }
+
+    private BatchRetention dropOrEmpty(BatchView batch) {
+        if (!isLastOfProducer(batch) && batch.nextOffset() != end) {
+            return drop(batch);
+        }
+        if (batch.count() == 0) {
+            return BatchRetention.KEEP;
+        }
+        removedRecords += batch.count();
+        rewriter.empty(batch);
+        return BatchRetention.REWRITE;
+    }
+
+    private BatchRetention drop(BatchView batch) {
+        removedRecords += batch.count();
+        return BatchRetention.DROP;
+    }
+
+    private boolean isLastOfProducer(BatchView batch) {
+        LastRecord last = batch.hasProducerId() ? producers.get(batch.producerId()) : null;
+        if (last == null) {
+            return false;
+        }
+        return last.lastDataOffset() >= 0
+                ? batch.lastOffset() == last.lastDataOffset()
+                : batch.isControl() && batch.producerEpoch() == last.epoch();
+    }
+}

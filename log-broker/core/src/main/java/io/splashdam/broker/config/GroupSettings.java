@@ -1,0 +1,177 @@
+package io.splashdam.broker.config;
+
+import static io.splashdam.broker.config.Unit.MS;
+import static io.splashdam.broker.config.Unit.NONE;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Defines the settings of individual consumer groups and streams groups, with the names, ranges and synonyms of Kafka 4.4.
+ * Kafka's settings for share groups are not supported yet and are rejected.
+ */
+final class GroupSettings {
+    private static final Map<String, GroupSetting> TABLE = new LinkedHashMap<>();
+
+    static final Setting SESSION_TIMEOUT_MS = add(
+            Setting.int32(
+                    "consumer.session.timeout.ms",
+                    MS,
+                    "45000",
+                    1,
+                    Double.MAX_VALUE,
+                    "The time after which a member of this group is removed if it sends no heartbeat."),
+            BrokerSettings.GROUP_CONSUMER_SESSION_TIMEOUT_MS);
+    static final Setting HEARTBEAT_INTERVAL_MS = add(
+            Setting.int32(
+                    "consumer.heartbeat.interval.ms",
+                    MS,
+                    "5000",
+                    1,
+                    Double.MAX_VALUE,
+                    "The interval at which members of this group send heartbeats."),
+            BrokerSettings.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS);
+    static final Setting ASSIGNMENT_INTERVAL_MS = add(
+            Setting.int32(
+                    "consumer.assignment.interval.ms",
+                    MS,
+                    "0",
+                    0,
+                    Double.MAX_VALUE,
+                    "The minimum time between two assignments of this group."),
+            BrokerSettings.GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS);
+    static final Setting STREAMS_SESSION_TIMEOUT_MS = add(
+            Setting.int32(
+                    "streams.session.timeout.ms",
+                    MS,
+                    "45000",
+                    1,
+                    Double.MAX_VALUE,
+                    "The time after which a member of this streams group is removed if it sends no heartbeat."),
+            BrokerSettings.GROUP_STREAMS_SESSION_TIMEOUT_MS);
+    static final Setting STREAMS_HEARTBEAT_INTERVAL_MS = add(
+            Setting.int32(
+                    "streams.heartbeat.interval.ms",
+                    MS,
+                    "5000",
+                    1,
+                    Double.MAX_VALUE,
+                    "The interval at which members of this streams group send heartbeats."),
+            BrokerSettings.GROUP_STREAMS_HEARTBEAT_INTERVAL_MS);
+    static final Setting STREAMS_ASSIGNMENT_INTERVAL_MS = add(
+            Setting.int32(
+                    "streams.assignment.interval.ms",
+                    MS,
+                    "0",
+                    0,
+                    Double.MAX_VALUE,
+                    "The minimum time between two assignments of this streams group."),
+            BrokerSettings.GROUP_STREAMS_ASSIGNMENT_INTERVAL_MS);
+    static final Setting STREAMS_INITIAL_REBALANCE_DELAY_MS = add(
+            Setting.int32(
+                    "streams.initial.rebalance.delay.ms",
+                    MS,
+                    "0",
+                    0,
+                    Double.MAX_VALUE,
+                    "The time that this streams group waits for more members after it was empty."),
+            BrokerSettings.GROUP_STREAMS_INITIAL_REBALANCE_DELAY_MS);
+    static final Setting STREAMS_NUM_STANDBY_REPLICAS = add(
+            Setting.int32(
+                    "streams.num.standby.replicas",
+                    NONE,
+                    "0",
+                    0,
+                    Double.MAX_VALUE,
+                    "The number of standby tasks for each stateful task of this streams group."),
+            BrokerSettings.GROUP_STREAMS_NUM_STANDBY_REPLICAS);
+    static final Setting STREAMS_RACK_AWARE_ASSIGNMENT_TAGS = add(
+            Setting.list(
+                    "streams.rack.aware.assignment.tags",
+                    "",
+                    List.of(),
+                    "The keys of the client tags in which the instances with the copies of a task should differ."),
+            BrokerSettings.GROUP_STREAMS_RACK_AWARE_ASSIGNMENT_TAGS);
+    static final Setting STREAMS_ASSIGNOR_NAME = add(
+            Setting.choice(
+                    "streams.assignor.name", "sticky", List.of("sticky"), "The task assignor of this streams group."),
+            BrokerSettings.GROUP_STREAMS_ASSIGNORS);
+
+    /** Prefixes of Kafka's group settings that are not supported yet. */
+    private static final List<String> OTHER_KINDS = List.of("share.", "errors.deadletterqueue.");
+
+    private GroupSettings() {}
+
+    /**
+     * A setting of a group.
+     *
+     * @param brokerSetting the setting of the broker that applies if the group's own is not set
+     */
+    record GroupSetting(Setting setting, Setting brokerSetting) {}
+
+    static Map<String, GroupSetting> all() {
+        return TABLE;
+    }
+
+    /**
+     * Returns the setting with this name.
+     *
+     * @throws ConfigException if groups have no such setting
+     */
+    static Setting required(String name, String value) {
+        GroupSetting known = TABLE.get(name);
+        if (known == null) {
+            throw new ConfigException(name, value, unknown(name));
+        }
+        return known.setting();
+    }
+
+    /**
+     * Applies changes to the settings of a group, and returns the result.
+     *
+     * @throws ConfigException if a change is invalid
+     */
+    static Map<String, String> changed(Map<String, String> own, List<ConfigChange> changes) {
+        Map<String, String> changed = new HashMap<>(own);
+        for (ConfigChange change : changes) {
+            String name = change.name();
+            String value = change.value();
+            if (change.op() == ConfigChange.Op.DELETE) {
+                changed.remove(name);
+            } else if (value == null) {
+                throw new ConfigException(name, "null", "specify a value, or delete the setting");
+            } else if (change.op() == ConfigChange.Op.SET) {
+                changed.put(name, required(name, value).canonical(value));
+            } else {
+                changed.put(
+                        name, required(name, value).changedList(changed.getOrDefault(name, ""), change.op(), value));
+            }
+        }
+        return changed;
+    }
+
+    private static String unknown(String name) {
+        for (String prefix : OTHER_KINDS) {
+            if (name.startsWith(prefix)) {
+                return "is for share groups, which are not supported yet; remove it";
+            }
+        }
+        for (GroupSetting candidate : TABLE.values()) {
+            if (candidate.brokerSetting().name().equals(name)) {
+                return "this is the broker's setting; a group's is "
+                        + candidate.setting().name();
+            }
+        }
+        String nearest = NearestKey.find(name, TABLE.keySet());
+        return nearest == null
+                ? "groups have no such setting; remove it"
+                : "groups have no such setting; did you mean " + nearest + "?";
+    }
+
+    private static Setting add(Setting setting, Setting brokerSetting) {
+        TABLE.put(setting.name(), new GroupSetting(setting, brokerSetting));
+        return setting;
+    }
+}

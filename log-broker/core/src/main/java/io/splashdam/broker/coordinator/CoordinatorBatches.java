@@ -1,0 +1,105 @@
+package io.splashdam.broker.coordinator;
+
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.EndTransactionMarker;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes records of an internal topic as batches, and decodes such batches. Used by implementations of {@link
+ * ShardLog}.
+ *
+ * <p>Not thread-safe: each instance must be used by one thread only.
+ */
+public final class CoordinatorBatches {
+    private final BatchBuilder builder = new BatchBuilder();
+    private final BatchView batch = new BatchView();
+    private final RecordCursor cursor = new RecordCursor();
+
+    /**
+     * Encodes the records as one uncompressed batch in a new buffer.
+     *
+     * @param wallMs the timestamp of all records, in milliseconds since 1970
+     */
+    public ByteBuffer encode(List<CoordinatorRecord> records, long wallMs) {
+        builder.producer(BatchView.NO_PRODUCER_ID, BatchView.NO_PRODUCER_EPOCH, BatchView.NO_SEQUENCE);
+        return build(builder.transactional(false), records, wallMs);
+    }
+
+    /**
+     * Encodes the records as a batch that belongs to {@code transaction}, or encodes the marker that ends the
+     * transaction.
+     *
+     * @param records must be empty for an end marker
+     * @param transaction null for a batch that belongs to no transaction
+     * @param wallMs the timestamp of all records, in milliseconds since 1970
+     */
+    public ByteBuffer encode(List<CoordinatorRecord> records, @Nullable TransactionWrite transaction, long wallMs) {
+        if (transaction == null) {
+            return encode(records, wallMs);
+        }
+        if (transaction instanceof TransactionWrite.EndMarker endMarker) {
+            return new EndTransactionMarker(endMarker.isCommit(), endMarker.coordinatorEpoch())
+                    .toBatch(endMarker.producerId(), endMarker.epoch(), wallMs);
+        }
+        builder.producer(transaction.producerId(), transaction.epoch(), BatchView.NO_SEQUENCE);
+        return build(builder.transactional(true), records, wallMs);
+    }
+
+    private static ByteBuffer build(BatchBuilder builder, List<CoordinatorRecord> records, long wallMs) {
+        int bytes = BatchView.HEADER_BYTES;
+        for (CoordinatorRecord record : records) {
+            bytes += record.sizeBytes();
+        }
+        builder.begin(ByteBuffer.allocate(bytes));
+        for (CoordinatorRecord record : records) {
+            builder.append(wallMs, record.key(), record.value());
+        }
+        return builder.build();
+    }
+
+    /**
+     * Decodes the batches between the buffer's position and limit, and passes their records and transaction markers to
+     * {@code into}. The buffer's position does not change.
+     *
+     * @throws IllegalArgumentException if the buffer ends in the middle of a batch
+     */
+    public void decode(ByteBuffer batches, LogReplay into) {
+        int at = batches.position();
+        while (at < batches.limit()) {
+            if (!batch.wrap(batches, at).isComplete()) {
+                throw new IllegalArgumentException(
+                        "Expected whole batches, but at position " + at + " of " + batches.limit() + " is " + batch);
+            }
+            at += batch.sizeBytes();
+            if (!batch.isControl()) {
+                decode(into);
+                continue;
+            }
+            EndTransactionMarker marker = EndTransactionMarker.of(batch);
+            if (marker != null) {
+                into.onEndMarker(batch.producerId(), batch.producerEpoch(), marker.isCommit());
+            }
+        }
+    }
+
+    private void decode(LogReplay into) {
+        cursor.open(batch);
+        while (cursor.next()) {
+            RecordView record = cursor.record();
+            byte[] key = record.keyCopy();
+            if (key != null) {
+                CoordinatorRecord decoded = new CoordinatorRecord(key, record.valueCopy());
+                if (batch.isTransactional()) {
+                    into.onPendingRecord(decoded, batch.producerId(), batch.producerEpoch());
+                } else {
+                    into.onRecord(decoded);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.splashdam.broker.coordinator.assignor;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * Holds a set of partitions, by topic id. Immutable and sorted; contains no topic without partitions. Two assignments
+ * are equal if they contain the same partitions.
+ */
+public record Assignment(SortedMap<UUID, SortedSet<Integer>> partitions) {
+    /** The assignment without any partition. */
+    public static final Assignment EMPTY = new Assignment(Collections.emptySortedMap());
+
+    /** Returns an assignment with a copy of the given partitions. */
+    public static Assignment of(Map<UUID, ? extends Collection<Integer>> partitions) {
+        SortedMap<UUID, SortedSet<Integer>> sorted = new TreeMap<>();
+        partitions.forEach((topicId, numbers) -> {
+            if (!numbers.isEmpty()) {
+                sorted.put(topicId, Collections.unmodifiableSortedSet(new TreeSet<>(numbers)));
+            }
+        });
+        return sorted.isEmpty() ? EMPTY : new Assignment(Collections.unmodifiableSortedMap(sorted));
+    }
+
+    /** Returns the assigned partitions of a topic; empty if there are none. */
+    public SortedSet<Integer> of(UUID topicId) {
+        SortedSet<Integer> numbers = partitions.get(topicId);
+        return numbers == null ? Collections.emptySortedSet() : numbers;
+    }
+
+    /** Returns whether no partition is assigned. */
+    public boolean isEmpty() {
+        return partitions.isEmpty();
+    }
+
+    /** Returns the number of assigned partitions of all topics. */
+    public int count() {
+        int count = 0;
+        for (SortedSet<Integer> numbers : partitions.values()) {
+            count += numbers.size();
+        }
+        return count;
+    }
+}

@@ -1,0 +1,535 @@
+package io.splashdam.broker.coordinator.group;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.config.ConsumerGroupConfig;
+import io.splashdam.broker.config.GroupConfig;
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.CoordinatorRuntime;
+import io.splashdam.broker.coordinator.CoordinatorRuntimeConfig;
+import io.splashdam.broker.coordinator.Decision;
+import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.GroupMemory;
+import io.splashdam.broker.coordinator.RecordString;
+import io.splashdam.broker.coordinator.RequestSize;
+import io.splashdam.broker.coordinator.ShardLog;
+import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.ShardThread;
+import io.splashdam.broker.coordinator.TransactionWrite;
+import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
+import io.splashdam.broker.coordinator.group.classic.JoinRequest;
+import io.splashdam.broker.coordinator.group.classic.JoinResponse;
+import io.splashdam.broker.coordinator.group.classic.LeaveRequest;
+import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
+import io.splashdam.broker.coordinator.group.classic.MemberProtocol;
+import io.splashdam.broker.coordinator.group.classic.SyncRequest;
+import io.splashdam.broker.coordinator.group.classic.SyncResponse;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeat;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.consumer.GroupError;
+import io.splashdam.broker.coordinator.group.offset.CommitRequest;
+import io.splashdam.broker.coordinator.group.offset.CommitResponse;
+import io.splashdam.broker.coordinator.group.offset.DeleteOffsetsResponse;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.streams.StreamsRequestCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages consumer groups and their committed offsets, for the partitions of {@code __consumer_offsets} that this
+ * broker leads. Requests for other groups fail with NOT_COORDINATOR.
+ *
+ * <p>All methods can be called by any thread and never block. The returned stages complete on the coordinator's thread,
+ * after everything that the response depends on is committed. A rejected request may complete immediately.
+ *
+ * <p>Errors are part of the response; the stages do not complete exceptionally. The error is
+ * COORDINATOR_LOAD_IN_PROGRESS while a partition is being loaded, and COORDINATOR_NOT_AVAILABLE or NOT_COORDINATOR if
+ * the log cannot be written or too many requests are waiting.
+ *
+ * <p>The caller must check authorization and whether the topics exist.
+ */
+public final class GroupCoordinator implements AutoCloseable {
+    /** The length of the hyphen and UUID that are appended to a client id or instance id to create a member id. */
+    private static final int MEMBER_ID_SUFFIX_BYTES = 37;
+
+    private final CoordinatorRuntime<GroupShard> runtime;
+    private final ConsumerGroupConfig config;
+    private final GroupMemory memory;
+    private final ShardPartitioner partitioner;
+    private @Nullable ShardThread thread;
+
+    /**
+     * Creates a coordinator. It does nothing until {@link #start} or {@link #doWork} is called.
+     *
+     * @param maxBatchBytes {@code max.message.bytes} of {@code __consumer_offsets}
+     * @param random generates member ids; should be hard to predict
+     * @param images returns the current cluster metadata; called by the coordinator's thread
+     */
+    public GroupCoordinator(
+            GroupConfig config,
+            ShardPartitioner partitioner,
+            int maxBatchBytes,
+            RandomGenerator random,
+            GroupListener listener,
+            Supplier<ClusterImage> images) {
+        CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
+                config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
+        this.config = config.consumer();
+        this.partitioner = partitioner;
+        this.memory = new GroupMemory(config.membersMaxBytes());
+        this.runtime = new CoordinatorRuntime<>(
+                limits,
+                () -> new GroupShard(config, limits.maxDecisionBytes(), random, listener, images, memory.forShard()));
+    }
+
+    /** Creates a coordinator for tests that inspect the shards. */
+    GroupCoordinator(
+            CoordinatorRuntime<GroupShard> runtime,
+            ShardPartitioner partitioner,
+            ConsumerGroupConfig config,
+            GroupMemory memory) {
+        this.memory = memory;
+        this.runtime = runtime;
+        this.partitioner = partitioner;
+        this.config = config;
+    }
+
+    // ---- lifecycle
+
+    /** Makes this broker the coordinator for a partition. See {@link CoordinatorRuntime#elect}. */
+    public void elect(int partition, int leaderEpoch, ShardLog log) {
+        runtime.elect(partition, leaderEpoch, log);
+    }
+
+    /** Gives up a partition. See {@link CoordinatorRuntime#resign}. */
+    public void resign(int partition) {
+        runtime.resign(partition);
+    }
+
+    /** Starts the thread that loads the groups from the log and handles requests. */
+    public void start(Supplier<ClockReading> clock) {
+        ShardThread started = new ShardThread("group-coordinator", runtime, clock);
+        thread = started;
+        started.start();
+    }
+
+    /**
+     * Runs one step on the caller's thread, for simulations that do not call {@link #start}. Returns the number of
+     * things done.
+     */
+    public int doWork(ClockReading now) {
+        return runtime.doWork(now);
+    }
+
+    /** Returns the monotonic time at which {@link #doWork} must be called next for a timer. */
+    public long nextDeadlineMs() {
+        return runtime.nextDeadlineMs();
+    }
+
+    /** Returns whether all groups were loaded from the log. */
+    public boolean isLoaded() {
+        return runtime.isLoaded();
+    }
+
+    /** Returns the size in bytes of all waiting requests. {@code group.coordinator.pending.max.bytes} limits it. */
+    public long pendingBytes() {
+        return runtime.pendingBytes();
+    }
+
+    /**
+     * Returns the memory in bytes that the members of all groups need. {@code group.coordinator.members.max.bytes}
+     * limits it.
+     */
+    public long membersBytes() {
+        return memory.usedBytes();
+    }
+
+    /** Returns the value of {@code group.coordinator.members.max.bytes}. */
+    public long membersMaxBytes() {
+        return memory.maxBytes();
+    }
+
+    /**
+     * Returns how often a shard threw an exception and was reloaded from the log. Any value other than 0 indicates a
+     * bug.
+     */
+    public long unexpectedErrors() {
+        return runtime.unexpectedErrors();
+    }
+
+    /** Stops the coordinator. Waiting requests fail. Blocks until the coordinator's thread has ended. */
+    @Override
+    public void close() {
+        ShardThread started = thread;
+        if (started == null) {
+            runtime.close();
+        } else {
+            started.close();
+        }
+    }
+
+    /** Returns the partition of {@code __consumer_offsets} that stores a group. See {@link ShardPartitioner}. */
+    public int partitionFor(String groupId) {
+        return partitioner.partitionFor(groupId);
+    }
+
+    // ---- members
+
+    /** Handles JoinGroup. The response waits until the rebalance is complete. */
+    public CompletionStage<JoinResponse> joinGroup(JoinRequest request) {
+        if (request.groupId().isEmpty()) {
+            return refused(JoinResponse.failed(ErrorCode.INVALID_GROUP_ID, request.memberId()));
+        }
+        if (hasOverlongName(request)) {
+            return refused(JoinResponse.failed(ErrorCode.INVALID_REQUEST, request.memberId()));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.join(request, pendingRequest, now),
+                error -> JoinResponse.failed(error, request.memberId()));
+    }
+
+    private static boolean hasOverlongName(JoinRequest request) {
+        boolean isOverlong = !RecordString.fits(request.groupId())
+                || isOverlong(request.clientId())
+                || isOverlong(request.clientHost())
+                || isOverlong(request.protocolType())
+                || request.groupInstanceId() != null && isOverlong(request.groupInstanceId());
+        for (MemberProtocol protocol : request.protocols()) {
+            isOverlong |= isOverlong(protocol.name());
+        }
+        return isOverlong;
+    }
+
+    private static boolean isOverlong(String name) {
+        return !RecordString.fits(name, MEMBER_ID_SUFFIX_BYTES);
+    }
+
+    /** Handles SyncGroup. The response waits until the leader has sent the assignments. */
+    public CompletionStage<SyncResponse> syncGroup(SyncRequest request) {
+        if (request.groupId().isEmpty()) {
+            return refused(SyncResponse.failed(ErrorCode.INVALID_GROUP_ID));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.sync(request, pendingRequest, now),
+                // The rebalance is lost with the former state, and clients do not expect the loading error here.
+                error -> SyncResponse.failed(
+                        error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.REBALANCE_IN_PROGRESS : error));
+    }
+
+    /**
+     * Handles ConsumerGroupHeartbeat (KIP-848).
+     *
+     * @param isMemberIdRequired whether the client must generate its member id (version 1 and later)
+     */
+    public CompletionStage<ConsumerHeartbeatResponse> consumerHeartbeat(
+            ConsumerHeartbeatRequest request, boolean isMemberIdRequired) {
+        if (request.groupId().isBlank()) {
+            return refused(ConsumerHeartbeatResponse.failed(ErrorCode.INVALID_REQUEST, "GroupId can't be empty."));
+        }
+        GroupError groupError = hasOverlongName(request)
+                ? new GroupError(
+                        ErrorCode.INVALID_REQUEST, "A name is longer than " + RecordString.MAX_BYTES + " bytes.")
+                : ConsumerHeartbeat.check(request, isMemberIdRequired, config.assignors());
+        if (groupError != null) {
+            return refused(ConsumerHeartbeatResponse.failed(groupError));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.consumerHeartbeat(request, pendingRequest, now),
+                error -> ConsumerHeartbeatResponse.failed(error, null));
+    }
+
+    private static boolean hasOverlongName(ConsumerHeartbeatRequest request) {
+        boolean isOverlong = !RecordString.fits(request.groupId())
+                || isOverlong(request.memberId())
+                || isOverlong(request.clientId())
+                || request.instanceId() != null && isOverlong(request.instanceId())
+                || request.rackId() != null && isOverlong(request.rackId());
+        if (request.topicNames() != null) {
+            for (String name : request.topicNames()) {
+                isOverlong |= isOverlong(name);
+            }
+        }
+        return isOverlong;
+    }
+
+    /** Handles StreamsGroupHeartbeat (KIP-1071). The caller must create the missing topics of the response. */
+    public CompletionStage<StreamsHeartbeatResponse> streamsHeartbeat(StreamsHeartbeatRequest request) {
+        GroupError groupError = StreamsRequestCheck.check(request);
+        if (groupError != null) {
+            return refused(StreamsHeartbeatResponse.failed(groupError));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.streamsHeartbeat(request, pendingRequest, now),
+                error -> StreamsHeartbeatResponse.failed(error, null));
+    }
+
+    /** Handles Heartbeat. */
+    public CompletionStage<ErrorCode> heartbeat(HeartbeatRequest request) {
+        if (request.groupId().isEmpty()) {
+            return refused(ErrorCode.INVALID_GROUP_ID);
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                RequestSize.BASE_BYTES,
+                (shard, pendingRequest, now) -> shard.heartbeat(request, pendingRequest, now),
+                // While the group is being loaded, the member should continue as usual.
+                error -> error == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.NONE : error);
+    }
+
+    /** Handles LeaveGroup. All members in the request cause only one rebalance. */
+    public CompletionStage<LeaveResponse> leaveGroup(LeaveRequest request) {
+        if (request.groupId().isEmpty()) {
+            return refused(LeaveResponse.failed(ErrorCode.INVALID_GROUP_ID));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                RequestSize.BASE_BYTES + request.members().size() * RequestSize.ELEMENT_BYTES,
+                (shard, pendingRequest, now) -> shard.leave(request, pendingRequest, now),
+                LeaveResponse::failed);
+    }
+
+    // ---- offsets
+
+    /** Handles OffsetCommit. The group id may be empty, because old clients use an empty one. */
+    public CompletionStage<CommitResponse> commitOffsets(CommitRequest request) {
+        int count = request.offsets().size();
+        if (!RecordString.fits(request.groupId())) {
+            return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.commit(request, pendingRequest, now),
+                error -> CommitResponse.failed(error, count));
+    }
+
+    /**
+     * Handles TxnOffsetCommit: the offsets take effect when the producer's transaction commits.
+     *
+     * @param isStillOpen returns whether the transaction, which the caller has verified, has received no marker since.
+     *     It is called in order with {@link #endTransaction}. If it returns false, the error is CONCURRENT_TRANSACTIONS
+     */
+    public CompletionStage<CommitResponse> commitOffsetsInTransaction(
+            CommitRequest request, long producerId, short epoch, BooleanSupplier isStillOpen) {
+        int count = request.offsets().size();
+        if (!RecordString.fits(request.groupId())) {
+            return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
+        }
+        TransactionWrite.Pending transaction = new TransactionWrite.Pending(producerId, epoch);
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> isStillOpen.getAsBoolean()
+                        ? shard.commitInTransaction(request, transaction, pendingRequest, now)
+                        : Decision.respond(
+                                pendingRequest, CommitResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS, count)),
+                error -> CommitResponse.failed(error, count));
+    }
+
+    /**
+     * Commits offsets as part of a transaction that is written in one atomic step. The checks are the same as in {@link
+     * #commitOffsetsInTransaction}. The offsets and the rest of the transaction are published together, after all
+     * earlier decisions for this group.
+     *
+     * <p>A response without an error means that the whole transaction is durable.
+     */
+    public CompletionStage<CommitResponse> commitOffsetsAtomically(
+            CommitRequest request, TransactionWrite.Atomic atomic) {
+        int count = request.offsets().size();
+        if (!RecordString.fits(request.groupId())) {
+            return refused(CommitResponse.failed(ErrorCode.INVALID_GROUP_ID, count));
+        }
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                request.sizeBytes(),
+                (shard, pendingRequest, now) -> shard.commitInTransaction(request, atomic, pendingRequest, now),
+                error -> CommitResponse.failed(error, count));
+    }
+
+    /** Ends a transaction that may have pending offsets in this partition. */
+    public CompletionStage<ErrorCode> endTransaction(int partition, TransactionWrite.EndMarker endMarker) {
+        return runtime.submit(
+                partition,
+                0,
+                (shard, pendingRequest, now) -> shard.endTransaction(endMarker, pendingRequest, now),
+                error -> error);
+    }
+
+    /** Handles OffsetFetch for one group. */
+    public CompletionStage<FetchOffsetsResponse> fetchOffsets(FetchOffsetsRequest request) {
+        List<OffsetKey> partitions = request.partitions();
+        int count = partitions == null ? 0 : partitions.size();
+        return runtime.submit(
+                partitionFor(request.groupId()),
+                RequestSize.BASE_BYTES + count * RequestSize.ELEMENT_BYTES,
+                (shard, pendingRequest, now) -> shard.fetch(request, pendingRequest),
+                FetchOffsetsResponse::failed);
+    }
+
+    /** Handles OffsetDelete. Offsets of topics that members of the group subscribe to are not deleted. */
+    public CompletionStage<DeleteOffsetsResponse> deleteOffsets(String groupId, List<OffsetKey> partitions) {
+        return runtime.submit(
+                partitionFor(groupId),
+                RequestSize.BASE_BYTES + partitions.size() * RequestSize.ELEMENT_BYTES,
+                (shard, pendingRequest, now) -> shard.deleteOffsets(groupId, partitions, pendingRequest, now),
+                error -> new DeleteOffsetsResponse(error, List.of()));
+    }
+
+    /**
+     * Deletes the offsets of a deleted topic in all groups. Completes with NONE after all partitions have been updated.
+     */
+    public CompletionStage<ErrorCode> onTopicDeleted(String topic) {
+        List<CompletionStage<ErrorCode>> parts = runtime.submitToAll(
+                RequestSize.BASE_BYTES,
+                (shard, pendingRequest, now) -> shard.topicDeleted(topic, pendingRequest, now),
+                error -> error);
+        return all(parts)
+                .thenApply(errors -> errors.stream()
+                        .filter(error -> !error.isNone())
+                        .findFirst()
+                        .orElse(ErrorCode.NONE));
+    }
+
+    // ---- administration
+
+    /** Handles DescribeGroups. Returns one description for each group, in the order of the request. */
+    public CompletionStage<List<GroupDescription>> describeGroups(List<String> groupIds) {
+        List<CompletionStage<GroupDescription>> parts = new ArrayList<>(groupIds.size());
+        for (String groupId : groupIds) {
+            parts.add(runtime.submit(
+                    partitionFor(groupId),
+                    RequestSize.BASE_BYTES,
+                    (shard, pendingRequest, now) -> shard.describe(groupId, pendingRequest),
+                    error -> GroupDescription.failed(error, groupId)));
+        }
+        return all(parts);
+    }
+
+    /** Handles ConsumerGroupDescribe. Returns one description for each group, in the order of the request. */
+    public CompletionStage<List<ConsumerGroupDescription>> describeConsumerGroups(List<String> groupIds) {
+        List<CompletionStage<ConsumerGroupDescription>> parts = new ArrayList<>(groupIds.size());
+        for (String groupId : groupIds) {
+            if (groupId.isEmpty()) {
+                parts.add(refused(ConsumerGroupDescription.failed(
+                        ErrorCode.INVALID_GROUP_ID, "The group id must not be empty.", groupId)));
+                continue;
+            }
+            parts.add(runtime.submit(
+                    partitionFor(groupId),
+                    RequestSize.BASE_BYTES,
+                    (shard, pendingRequest, now) ->
+                            shard.describeConsumers(groupId, config.assignors().get(0), pendingRequest),
+                    error -> ConsumerGroupDescription.failed(error, null, groupId)));
+        }
+        return all(parts);
+    }
+
+    /** Handles StreamsGroupDescribe. Returns one description for each group, in the order of the request. */
+    public CompletionStage<List<StreamsGroupDescription>> describeStreamsGroups(List<String> groupIds) {
+        List<CompletionStage<StreamsGroupDescription>> parts = new ArrayList<>(groupIds.size());
+        for (String groupId : groupIds) {
+            parts.add(
+                    groupId.isEmpty()
+                            ? refused(StreamsGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId))
+                            : runtime.submit(
+                                    partitionFor(groupId),
+                                    RequestSize.BASE_BYTES,
+                                    (shard, pendingRequest, now) -> shard.describeStreams(groupId, pendingRequest),
+                                    error -> StreamsGroupDescription.failed(error, null, groupId)));
+        }
+        return all(parts);
+    }
+
+    /**
+     * Handles ListGroups. Returns the groups sorted by id.
+     *
+     * @param states names of states, in upper or lower case; empty for all
+     * @param types {@code classic}, {@code consumer} or {@code streams}, in upper or lower case; empty for all
+     */
+    public CompletionStage<ListGroupsResponse> listGroups(Set<String> states, Set<String> types) {
+        List<CompletionStage<ListGroupsResponse>> parts = runtime.submitToAll(
+                RequestSize.BASE_BYTES,
+                (shard, pendingRequest, now) -> shard.list(pendingRequest),
+                error -> new ListGroupsResponse(error, List.of()));
+        Set<String> wantedStates = lowerCase(states);
+        Set<String> wantedTypes = lowerCase(types);
+        return all(parts).thenApply(responses -> merged(responses, wantedStates, wantedTypes));
+    }
+
+    private static Set<String> lowerCase(Set<String> names) {
+        Set<String> lower = new TreeSet<>();
+        names.forEach(name -> lower.add(name.toLowerCase(Locale.ROOT)));
+        return lower;
+    }
+
+    private static ListGroupsResponse merged(
+            List<ListGroupsResponse> responses, Set<String> states, Set<String> types) {
+        ErrorCode error = ErrorCode.NONE;
+        List<ListedGroup> groups = new ArrayList<>();
+        for (ListGroupsResponse response : responses) {
+            error = error.isNone() ? response.error() : error;
+            for (ListedGroup group : response.groups()) {
+                String state = group.stateInFilter();
+                if ((states.isEmpty() || states.contains(state)) && (types.isEmpty() || types.contains(group.type()))) {
+                    groups.add(group);
+                }
+            }
+        }
+        groups.sort((a, b) -> a.groupId().compareTo(b.groupId()));
+        return new ListGroupsResponse(error, groups);
+    }
+
+    /**
+     * Handles DeleteGroups: deletes empty groups and their offsets. Returns one error for each group, in the order of
+     * the request.
+     */
+    public CompletionStage<List<ErrorCode>> deleteGroups(List<String> groupIds) {
+        List<CompletionStage<ErrorCode>> parts = new ArrayList<>(groupIds.size());
+        for (String groupId : groupIds) {
+            parts.add(runtime.submit(
+                    partitionFor(groupId),
+                    RequestSize.BASE_BYTES,
+                    (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
+                    error -> error));
+        }
+        return all(parts);
+    }
+
+    private static <R> CompletionStage<R> refused(R response) {
+        return CompletableFuture.completedFuture(response);
+    }
+
+    private static <R> CompletionStage<List<R>> all(List<CompletionStage<R>> parts) {
+        CompletionStage<List<R>> gathered = CompletableFuture.completedFuture(new ArrayList<>(parts.size()));
+        for (CompletionStage<R> part : parts) {
+            gathered = gathered.thenCombine(part, (list, response) -> {
+                list.add(response);
+                return list;
+            });
+        }
+        return gathered;
+    }
+}

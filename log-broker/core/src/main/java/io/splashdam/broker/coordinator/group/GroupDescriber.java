@@ -1,0 +1,158 @@
+package io.splashdam.broker.coordinator.group;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.GroupDescription.DescribedMember;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
+import io.splashdam.broker.coordinator.group.classic.ClassicMember;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerGroup;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerMember;
+import io.splashdam.broker.coordinator.group.consumer.MemberSubscription;
+import io.splashdam.broker.coordinator.group.consumer.OwnedPartitions;
+import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Handles DescribeGroups, ConsumerGroupDescribe and ListGroups. */
+final class GroupDescriber {
+    private GroupDescriber() {}
+
+    /**
+     * Describes a group for DescribeGroups.
+     *
+     * @param group null if no group has this id
+     */
+    static GroupDescription describe(@Nullable ClassicGroup group, String groupId) {
+        if (group == null) {
+            return GroupDescription.failed(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.", groupId);
+        }
+        boolean isStable = group.isIn(ClassicGroupState.STABLE);
+        List<DescribedMember> members = new ArrayList<>(group.size());
+        for (ClassicMember classicMember : group.members()) {
+            members.add(isStable ? described(group, classicMember) : withoutAssignment(classicMember));
+        }
+        return new GroupDescription(
+                ErrorCode.NONE,
+                null,
+                groupId,
+                group.state(),
+                orEmpty(group.protocolType()),
+                isStable ? orEmpty(group.protocolName()) : "",
+                members);
+    }
+
+    private static DescribedMember described(ClassicGroup group, ClassicMember classicMember) {
+        byte[] metadata = classicMember.metadata(group.protocolName());
+        return describe(
+                classicMember, metadata == null ? ClassicMember.NO_BYTES : metadata, classicMember.assignment());
+    }
+
+    /** During a rebalance no protocol is chosen yet, so there is no subscription to show. */
+    private static DescribedMember withoutAssignment(ClassicMember classicMember) {
+        return describe(classicMember, ClassicMember.NO_BYTES, ClassicMember.NO_BYTES);
+    }
+
+    private static DescribedMember describe(ClassicMember classicMember, byte[] metadata, byte[] assignment) {
+        return new DescribedMember(
+                classicMember.memberId(),
+                classicMember.groupInstanceId(),
+                classicMember.clientId(),
+                classicMember.clientHost(),
+                metadata,
+                assignment);
+    }
+
+    /** Returns the response of DescribeGroups for a group with another protocol. */
+    static GroupDescription notClassic(String groupId) {
+        return GroupDescription.failed(
+                ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a classic group.", groupId);
+    }
+
+    /**
+     * Describes a group for ConsumerGroupDescribe.
+     *
+     * @param group null if no group with the consumer protocol has this id
+     * @param exists whether a group with any protocol has this id
+     */
+    static ConsumerGroupDescription describe(
+            @Nullable ConsumerGroup group, String groupId, boolean exists, String defaultAssignor) {
+        if (group == null) {
+            return ConsumerGroupDescription.failed(
+                    ErrorCode.GROUP_ID_NOT_FOUND,
+                    "Group " + groupId + (exists ? " is not a consumer group." : " not found."),
+                    groupId);
+        }
+        List<ConsumerGroupDescription.DescribedMember> members = new ArrayList<>(group.size());
+        for (ConsumerMember member : group.members()) {
+            members.add(described(member, group.target(member.memberId())));
+        }
+        String preferred = group.preferredAssignor();
+        return new ConsumerGroupDescription(
+                ErrorCode.NONE,
+                null,
+                groupId,
+                group.state(),
+                group.epoch(),
+                group.assignmentEpoch(),
+                preferred == null ? defaultAssignor : preferred,
+                members);
+    }
+
+    private static ConsumerGroupDescription.DescribedMember described(ConsumerMember member, Assignment target) {
+        MemberSubscription subscription = member.subscription();
+        SortedMap<UUID, TreeSet<Integer>> held = new TreeMap<>();
+        for (OwnedPartitions part :
+                List.of(member.current().assigned(), member.current().pendingRevocation())) {
+            part.epochs()
+                    .forEach((topicId, partitions) ->
+                            held.computeIfAbsent(topicId, id -> new TreeSet<>()).addAll(partitions.keySet()));
+        }
+        return new ConsumerGroupDescription.DescribedMember(
+                member.memberId(),
+                subscription.instanceId(),
+                subscription.rackId(),
+                member.epoch(),
+                subscription.clientId(),
+                subscription.clientHost(),
+                List.copyOf(subscription.topicNames()),
+                subscription.topicRegex(),
+                Assignment.of(held),
+                target,
+                member.usesClassicProtocol());
+    }
+
+    static ListGroupsResponse list(Collection<ClassicGroup> groups, GroupStore store) {
+        List<ListedGroup> listed = new ArrayList<>(groups.size());
+        for (ConsumerGroup group : store.consumerGroups()) {
+            listed.add(new ListedGroup(
+                    group.groupId(),
+                    ClassicGroup.CONSUMER_PROTOCOL_TYPE,
+                    group.state().kafkaName(),
+                    ListedGroup.CONSUMER));
+        }
+        for (StreamsGroup group : store.streamsGroups()) {
+            listed.add(new ListedGroup(
+                    group.groupId(), ListedGroup.STREAMS, group.state().kafkaName(), ListedGroup.STREAMS));
+        }
+        for (ClassicGroup group : groups) {
+            listed.add(new ListedGroup(
+                    group.groupId(),
+                    orEmpty(group.protocolType()),
+                    group.state().kafkaName(),
+                    ListedGroup.CLASSIC));
+        }
+        return new ListGroupsResponse(ErrorCode.NONE, listed);
+    }
+
+    private static String orEmpty(@Nullable String text) {
+        return text == null ? "" : text;
+    }
+}

@@ -1,0 +1,516 @@
+package io.splashdam.broker.coordinator.group;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.config.GroupConfig;
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.coordinator.CoordinatorShard;
+import io.splashdam.broker.coordinator.Decision;
+import io.splashdam.broker.coordinator.DecisionBuilder;
+import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.GroupMemory;
+import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.coordinator.TransactionWrite;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
+import io.splashdam.broker.coordinator.group.classic.ClassicJoin;
+import io.splashdam.broker.coordinator.group.classic.ClassicLeave;
+import io.splashdam.broker.coordinator.group.classic.ClassicMember;
+import io.splashdam.broker.coordinator.group.classic.ClassicRebalance;
+import io.splashdam.broker.coordinator.group.classic.ClassicSync;
+import io.splashdam.broker.coordinator.group.classic.ClassicTimers;
+import io.splashdam.broker.coordinator.group.classic.ConsumerSubscription;
+import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
+import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
+import io.splashdam.broker.coordinator.group.classic.JoinRequest;
+import io.splashdam.broker.coordinator.group.classic.JoinResponse;
+import io.splashdam.broker.coordinator.group.classic.LeaveRequest;
+import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
+import io.splashdam.broker.coordinator.group.classic.SyncRequest;
+import io.splashdam.broker.coordinator.group.classic.SyncResponse;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerGroup;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import io.splashdam.broker.coordinator.group.offset.CommitRequest;
+import io.splashdam.broker.coordinator.group.offset.CommitResponse;
+import io.splashdam.broker.coordinator.group.offset.DeleteOffsetsResponse;
+import io.splashdam.broker.coordinator.group.offset.DeletedTopics;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
+import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords;
+import io.splashdam.broker.coordinator.group.offset.OffsetCommitter;
+import io.splashdam.broker.coordinator.group.offset.OffsetExpiry;
+import io.splashdam.broker.coordinator.group.offset.OffsetReader;
+import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Holds the groups of one partition of {@code __consumer_offsets}. Finds the group for a request, passes the request to
+ * the class that handles it, and manages the timers.
+ *
+ * <p>Pure: it has no clock, file or thread. Owned by the thread that drives the runtime.
+ */
+public final class GroupShard implements CoordinatorShard {
+    /** The maximum number of groups that one timer call handles, so that requests are not delayed. */
+    private static final int MAX_GROUPS_PER_STEP = 256;
+
+    private final GroupConfig config;
+    private final GroupMemory.ShardMemory memory;
+    private final GroupStore store;
+    private final Supplier<ClusterImage> images;
+    private final Map<String, ClassicGroup> groups = new HashMap<>();
+    private final ClassicRebalance classicRebalance;
+    private final ClassicJoin classicJoin;
+    private final ClassicSync classicSync;
+    private final ClassicLeave classicLeave;
+    private final OffsetCommitter offsetCommitter;
+    private final OffsetExpiry expiry;
+    private final ConsumerGroups consumers;
+    private final StreamsGroups streams;
+
+    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
+
+    /** A timer of a group. It is obsolete if the group's {@link ClassicTimers#wakeUpMs} has another value. */
+    private record WakeUp(long atMs, ClassicGroup group) {}
+
+    /**
+     * Creates an empty shard.
+     *
+     * @param maxDecisionBytes the maximum size of the records of one decision, which must fit into one batch
+     * @param images returns the current cluster metadata
+     * @param memory counts the memory that the members of this shard need
+     */
+    GroupShard(
+            GroupConfig config,
+            int maxDecisionBytes,
+            RandomGenerator random,
+            GroupListener listener,
+            Supplier<ClusterImage> images,
+            GroupMemory.ShardMemory memory) {
+        this.config = config;
+        this.memory = memory;
+        this.images = images;
+        this.store = new GroupStore(memory);
+        this.classicRebalance = new ClassicRebalance(config, listener);
+        this.classicJoin = new ClassicJoin(config, maxDecisionBytes, classicRebalance, random, memory);
+        this.classicSync = new ClassicSync(maxDecisionBytes, classicRebalance, memory);
+        this.classicLeave = new ClassicLeave(classicRebalance);
+        this.offsetCommitter = new OffsetCommitter(config, maxDecisionBytes, classicRebalance);
+        this.expiry = new OffsetExpiry(config, listener);
+        this.consumers = new ConsumerGroups(
+                config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory);
+        this.streams =
+                new StreamsGroups(config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory);
+    }
+
+    // ---- the log
+
+    @Override
+    public void replay(CoordinatorRecord record, ClockReading now) {
+        String groupId = store.replay(record, now);
+        if (groupId == null) {
+            return;
+        }
+        if (store.epochGroup(groupId) != null) {
+            removeIfUnused(groupId);
+        } else if (store.contains(groupId)) {
+            groups.computeIfAbsent(groupId, this::newGroup);
+        } else {
+            removeIfUnused(groupId);
+        }
+    }
+
+    @Override
+    public void replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
+        String groupId = store.replayPending(record, producerId, epoch, now);
+        if (groupId != null && store.epochGroup(groupId) == null) {
+            groups.computeIfAbsent(groupId, this::newGroup);
+        }
+    }
+
+    @Override
+    public void replayEndMarker(long producerId, short epoch, boolean isCommit, ClockReading now) {
+        store.replayEnd(producerId, isCommit).forEach(this::removeIfUnused);
+    }
+
+    private ClassicGroup newGroup(String groupId) {
+        return new ClassicGroup(groupId, memory);
+    }
+
+    @Override
+    public void onUnloaded() {
+        memory.release();
+    }
+
+    @Override
+    public Decision onLoaded(ClockReading now) {
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        for (ClassicGroup group : groups.values()) {
+            GroupStore.Stored stored = store.group(group.groupId());
+            if (stored != null) {
+                group.restore(stored.group());
+            }
+            for (ClassicMember classicMember : group.members()) {
+                classicRebalance.renewSession(classicMember, decisionBuilder);
+            }
+            if (group.size() > config.maxSize()) {
+                classicRebalance.start(group, "the group is larger than group.max.size", decisionBuilder);
+            }
+            schedule(group);
+        }
+        consumers.onLoaded(now);
+        streams.onLoaded(now);
+        expiry.start(now);
+        if (images.get().isCluster()) {
+            DeletedTopics.deleteMissedOffsets(store, images.get(), decisionBuilder);
+        }
+        return decisionBuilder.decision();
+    }
+
+    private void removeIfUnused(String groupId) {
+        ClassicGroup group = groups.get(groupId);
+        boolean isOther = store.epochGroup(groupId) != null;
+        if (group != null && group.isUnused() && (isOther || !store.contains(groupId))) {
+            groups.remove(groupId);
+        }
+    }
+
+    // ---- members
+
+    Decision consumerHeartbeat(
+            ConsumerHeartbeatRequest request,
+            PendingRequest<ConsumerHeartbeatResponse> pendingRequest,
+            ClockReading now) {
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(pendingRequest, consumers.heartbeat(request, decisionBuilder));
+        return decisionBuilder.decision();
+    }
+
+    Decision streamsHeartbeat(
+            StreamsHeartbeatRequest request,
+            PendingRequest<StreamsHeartbeatResponse> pendingRequest,
+            ClockReading now) {
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(pendingRequest, streams.heartbeat(request, decisionBuilder));
+        return decisionBuilder.decision();
+    }
+
+    Decision join(JoinRequest request, PendingRequest<JoinResponse> pendingRequest, ClockReading now) {
+        EpochGroup other = store.epochGroup(request.groupId());
+        ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
+        ErrorCode error = classicJoin.check(request);
+        if (error.isNone() && other != null && !other.isEmpty()) {
+            if (!(other instanceof ConsumerGroup consumerGroup)) {
+                return Decision.respond(pendingRequest, JoinResponse.failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ""));
+            }
+            DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+            decisionBuilder.respond(pendingRequest, consumers.join(consumerGroup, request, decisionBuilder));
+            return decisionBuilder.decision();
+        }
+        if (error.isNone() && group == null && !request.memberId().isEmpty()) {
+            error = ErrorCode.UNKNOWN_MEMBER_ID;
+        }
+        if (!error.isNone()) {
+            return Decision.respond(pendingRequest, JoinResponse.failed(error, request.memberId()));
+        }
+        ClassicGroup joined = group == null ? groups.computeIfAbsent(request.groupId(), this::newGroup) : group;
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        if (other != null) {
+            other.tombstones().forEach(decisionBuilder::append);
+        }
+        classicJoin.join(joined, request, pendingRequest, decisionBuilder);
+        return decided(joined, decisionBuilder);
+    }
+
+    Decision sync(SyncRequest request, PendingRequest<SyncResponse> pendingRequest, ClockReading now) {
+        ConsumerGroup other = store.consumerGroup(request.groupId());
+        if (other != null) {
+            return Decision.respond(pendingRequest, consumers.sync(other, request, new DecisionBuilder(now)));
+        }
+        ClassicGroup group = groups.get(request.groupId());
+        if (group == null) {
+            return Decision.respond(pendingRequest, SyncResponse.failed(ErrorCode.UNKNOWN_MEMBER_ID));
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        classicSync.sync(group, request, pendingRequest, decisionBuilder);
+        return decided(group, decisionBuilder);
+    }
+
+    Decision heartbeat(HeartbeatRequest request, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
+        ConsumerGroup other = store.consumerGroup(request.groupId());
+        if (other != null) {
+            return Decision.respond(pendingRequest, consumers.heartbeat(other, request, new DecisionBuilder(now)));
+        }
+        ClassicGroup group = groups.get(request.groupId());
+        ClassicMember classicMember = group == null ? null : group.member(request.memberId());
+        if (group == null) {
+            return Decision.respond(pendingRequest, ErrorCode.UNKNOWN_MEMBER_ID);
+        }
+        ErrorCode error = group.check(request.memberId(), request.groupInstanceId());
+        if (error.isNone() && request.generation() != group.generation()) {
+            error = ErrorCode.ILLEGAL_GENERATION;
+        }
+        if (!error.isNone() || classicMember == null) {
+            return Decision.respond(pendingRequest, error);
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        classicRebalance.renewSession(classicMember, decisionBuilder);
+        wakeUpBy(group, classicMember.sessionDeadlineMs());
+        boolean isRejoining = group.isIn(ClassicGroupState.PREPARING_REBALANCE);
+        return Decision.respond(pendingRequest, isRejoining ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE);
+    }
+
+    Decision leave(LeaveRequest request, PendingRequest<LeaveResponse> pendingRequest, ClockReading now) {
+        ConsumerGroup other = store.consumerGroup(request.groupId());
+        if (other != null) {
+            DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+            decisionBuilder.respond(pendingRequest, consumers.leave(other, request, decisionBuilder));
+            return decisionBuilder.decision();
+        }
+        ClassicGroup group = groups.get(request.groupId());
+        if (group == null) {
+            return Decision.respond(pendingRequest, ClassicLeave.unknownGroup(request));
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(pendingRequest, classicLeave.leave(group, request, decisionBuilder));
+        return decided(group, decisionBuilder);
+    }
+
+    private Decision decided(ClassicGroup group, DecisionBuilder decisionBuilder) {
+        schedule(group);
+        if (decisionBuilder.recordCount() == 0) {
+            removeIfUnused(group.groupId());
+        }
+        return decisionBuilder.decision();
+    }
+
+    // ---- offsets
+
+    Decision commit(CommitRequest request, PendingRequest<CommitResponse> pendingRequest, ClockReading now) {
+        EpochGroup other = store.epochGroup(request.groupId());
+        ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(
+                pendingRequest,
+                other == null
+                        ? offsetCommitter.commit(group, request, decisionBuilder)
+                        : offsetCommitter.commit(other, request, decisionBuilder));
+        ClassicMember classicMember = group == null ? null : group.member(request.memberId());
+        if (group != null && classicMember != null) {
+            wakeUpBy(group, classicMember.sessionDeadlineMs());
+        }
+        return decisionBuilder.decision();
+    }
+
+    /**
+     * Commits offsets within a transaction. The transaction coordinator has already accepted the request. The offsets
+     * take effect when the transaction commits.
+     */
+    Decision commitInTransaction(
+            CommitRequest request,
+            TransactionWrite transaction,
+            PendingRequest<CommitResponse> pendingRequest,
+            ClockReading now) {
+        EpochGroup other = store.epochGroup(request.groupId());
+        ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(
+                pendingRequest, offsetCommitter.commitInTransaction(group, other, request, decisionBuilder));
+        ClassicMember classicMember = group == null ? null : group.member(request.memberId());
+        if (group != null && classicMember != null) {
+            wakeUpBy(group, classicMember.sessionDeadlineMs());
+        }
+        return decisionBuilder.recordCount() == 0 ? decisionBuilder.decision() : decisionBuilder.decision(transaction);
+    }
+
+    /**
+     * Ends a transaction and its pending offsets. A single node writes nothing if the producer has none. In a cluster,
+     * only the commit of the marker proves that no newer coordinator has accepted offsets.
+     */
+    Decision endTransaction(
+            TransactionWrite.EndMarker endMarker, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
+        short open = store.pendingEpoch(endMarker.producerId());
+        if (open < 0 && !images.get().isCluster()) {
+            return Decision.respond(pendingRequest, ErrorCode.NONE);
+        }
+        if (endMarker.epoch() < open || endMarker.isVersion2() && endMarker.epoch() == open) {
+            // The log would reject the marker with the same error.
+            return Decision.respond(pendingRequest, ErrorCode.INVALID_PRODUCER_EPOCH);
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
+        return decisionBuilder.decision(endMarker);
+    }
+
+    Decision fetch(FetchOffsetsRequest request, PendingRequest<FetchOffsetsResponse> pendingRequest) {
+        return Decision.respond(pendingRequest, OffsetReader.fetch(store, request));
+    }
+
+    Decision deleteOffsets(
+            String groupId,
+            List<OffsetKey> partitions,
+            PendingRequest<DeleteOffsetsResponse> pendingRequest,
+            ClockReading now) {
+        EpochGroup other = store.epochGroup(groupId);
+        ClassicGroup group = other == null ? groups.get(groupId) : null;
+        if (group == null && other == null) {
+            return Decision.respond(pendingRequest, new DeleteOffsetsResponse(ErrorCode.GROUP_ID_NOT_FOUND, List.of()));
+        }
+        if (group != null && group.size() > 0 && !group.isConsumerGroup()) {
+            return Decision.respond(pendingRequest, new DeleteOffsetsResponse(ErrorCode.NON_EMPTY_GROUP, List.of()));
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        List<ErrorCode> errors = new ArrayList<>(partitions.size());
+        for (OffsetKey each : partitions) {
+            boolean isRead = other != null
+                    ? other.isSubscribedTo(each.topic())
+                    : group != null && group.size() > 0 && ConsumerSubscription.mayBeSubscribedTo(group, each.topic());
+            errors.add(isRead ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE);
+            if (!isRead && store.offset(groupId, each.topic(), each.partition()) != null) {
+                decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, each.topic(), each.partition()));
+            }
+        }
+        decisionBuilder.respond(pendingRequest, new DeleteOffsetsResponse(ErrorCode.NONE, errors));
+        return decisionBuilder.decision();
+    }
+
+    /** Deletes the offsets of a deleted topic in all groups. */
+    Decision topicDeleted(String topic, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        DeletedTopics.deleteOffsets(topic, store, images.get(), decisionBuilder);
+        decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
+        return decisionBuilder.decision();
+    }
+
+    // ---- administration
+
+    Decision delete(String groupId, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
+        EpochGroup other = store.epochGroup(groupId);
+        ClassicGroup group = other == null ? groups.get(groupId) : null;
+        if (group == null && other == null) {
+            return Decision.respond(pendingRequest, ErrorCode.GROUP_ID_NOT_FOUND);
+        }
+        if (other != null && !other.isEmpty() || group != null && !group.isIn(ClassicGroupState.EMPTY)) {
+            return Decision.respond(pendingRequest, ErrorCode.NON_EMPTY_GROUP);
+        }
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        store.offsets(groupId)
+                .forEach((topic, partitions) -> partitions
+                        .keySet()
+                        .forEach(partition ->
+                                decisionBuilder.append(OffsetCommitRecords.tombstone(groupId, topic, partition))));
+        if (other != null) {
+            other.tombstones().forEach(decisionBuilder::append);
+        } else if (store.group(groupId) != null) {
+            decisionBuilder.append(GroupMetadataRecords.tombstone(groupId));
+        }
+        decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
+        return decisionBuilder.decision();
+    }
+
+    Decision describe(String groupId, PendingRequest<GroupDescription> pendingRequest) {
+        return Decision.respond(
+                pendingRequest,
+                store.epochGroup(groupId) == null
+                        ? GroupDescriber.describe(groups.get(groupId), groupId)
+                        : GroupDescriber.notClassic(groupId));
+    }
+
+    Decision describeConsumers(
+            String groupId, String defaultAssignor, PendingRequest<ConsumerGroupDescription> pendingRequest) {
+        return Decision.respond(
+                pendingRequest,
+                GroupDescriber.describe(store.consumerGroup(groupId), groupId, exists(groupId), defaultAssignor));
+    }
+
+    Decision describeStreams(String groupId, PendingRequest<StreamsGroupDescription> pendingRequest) {
+        return Decision.respond(pendingRequest, streams.describe(groupId));
+    }
+
+    private boolean exists(String groupId) {
+        return groups.containsKey(groupId) || store.epochGroup(groupId) != null;
+    }
+
+    Decision list(PendingRequest<ListGroupsResponse> pendingRequest) {
+        return Decision.respond(pendingRequest, GroupDescriber.list(groups.values(), store));
+    }
+
+    // ---- timers
+
+    /** Sets the group's timer to its earliest deadline. */
+    private void schedule(ClassicGroup group) {
+        wakeUpBy(group, ClassicRebalance.nextDeadlineMs(group));
+    }
+
+    private void wakeUpBy(ClassicGroup group, long deadlineMs) {
+        if (deadlineMs < group.timers.wakeUpMs) {
+            group.timers.wakeUpMs = deadlineMs;
+            wakeUps.add(new WakeUp(deadlineMs, group));
+        }
+    }
+
+    @Override
+    public long nextDeadlineMs() {
+        WakeUp first = wakeUps.peek();
+        long nextMs = Math.min(first == null ? Long.MAX_VALUE : first.atMs(), expiry.nextCheckMs());
+        return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
+    }
+
+    @Override
+    public Decision onTime(ClockReading now) {
+        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
+        for (int i = 0; i < MAX_GROUPS_PER_STEP; i++) {
+            WakeUp first = wakeUps.peek();
+            if (first == null || first.atMs() > now.nowMs()) {
+                break;
+            }
+            wakeUps.poll();
+            wakeUp(first, decisionBuilder);
+        }
+        consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
+        streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
+        if (expiry.nextCheckMs() <= now.nowMs()) {
+            expiry.check(groups, store, decisionBuilder);
+        }
+        return decisionBuilder.decision();
+    }
+
+    private void wakeUp(WakeUp due, DecisionBuilder decisionBuilder) {
+        ClassicGroup group = due.group();
+        if (group.timers.wakeUpMs != due.atMs() || groups.get(group.groupId()) != group) {
+            return;
+        }
+        group.timers.wakeUpMs = ClassicMember.NEVER;
+        classicRebalance.onTime(group, decisionBuilder);
+        schedule(group);
+        removeIfUnused(group.groupId());
+    }
+
+    // ---- for tests
+
+    GroupMemory.ShardMemory memory() {
+        return memory;
+    }
+
+    /** Returns the stored groups and offsets of this partition. */
+    public GroupStore store() {
+        return store;
+    }
+
+    Map<String, ClassicGroup> groups() {
+        return groups;
+    }
+}

@@ -1,0 +1,21 @@
+package io.splashdam.broker.coordinator.group.offset;
+
+import java.util.UUID;
+
+/**
+ * Holds the committed offset of a group for one partition, as stored in the log.
+ *
+ * @param leaderEpoch -1 if unknown
+ * @param commitTimestampMs wall-clock time of the commit
+ * @param expireTimestampMs wall-clock time at which the offset expires; -1 if the broker's retention time applies
+ * @param topicId zero if unknown
+ */
+public record CommittedOffset(
+        long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, UUID topicId) {
+    static final long NO_EXPIRY = -1L;
+    static final UUID NO_TOPIC_ID = new UUID(0, 0);
+
+    boolean belongsTo(UUID otherTopicId) {
+        return topicId.equals(NO_TOPIC_ID) || otherTopicId.equals(NO_TOPIC_ID) || topicId.equals(otherTopicId);
+    }
+}

@@ -1,0 +1,305 @@
+package io.splashdam.broker.coordinator.group.offset;
+
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.coordinator.GroupMemory;
+import io.splashdam.broker.coordinator.SchemaReader;
+import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
+import io.splashdam.broker.coordinator.group.classic.StoredGroup;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerGroup;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerGroupRecords;
+import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
+import io.splashdam.broker.coordinator.group.streams.StreamsGroupRecords;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the content of one partition of {@code __consumer_offsets}: the last value of each key. Only the replay methods
+ * change it.
+ *
+ * <p>Owned by the shard. Each wall-clock time from a record is also converted to the monotonic clock, so that retention
+ * does not depend on changes of the system time.
+ */
+public final class GroupStore {
+    private final Map<String, Stored> groups = new HashMap<>();
+    private final Map<String, ConsumerGroup> consumerGroups = new HashMap<>();
+    private final Map<String, StreamsGroup> streamsGroups = new HashMap<>();
+    private final Map<String, SortedMap<String, SortedMap<Integer, StoredOffset>>> offsets = new HashMap<>();
+
+    /**
+     * Holds a stored group.
+     *
+     * @param sinceMs monotonic time at which the group has entered this state
+     */
+    public record Stored(StoredGroup group, long sinceMs, int sizeBytes) {}
+
+    private final GroupMemory.ShardMemory memory;
+
+    private final PendingOffsets pending = new PendingOffsets();
+
+    /** The number of replayed offsets. It is used to find out which of two offsets is later in the log. */
+    private long offsetsReplayed;
+
+    /** Creates a store without a memory limit, for tools that only read a log. */
+    public GroupStore() {
+        this(GroupMemory.unlimited());
+    }
+
+    /**
+     * Creates an empty store.
+     *
+     * @param memory counts the memory that the members need
+     */
+    public GroupStore(GroupMemory.ShardMemory memory) {
+        this.memory = memory;
+    }
+
+    /**
+     * Holds a committed offset.
+     *
+     * @param committedAtMs monotonic time of the commit
+     * @param order greater for offsets that are later in the log
+     */
+    public record StoredOffset(CommittedOffset offset, long committedAtMs, long order) {}
+
+    /** Applies one record. Returns the id of its group, or null if the type of the record is unknown. */
+    @Nullable
+    public String replay(CoordinatorRecord record, ClockReading now) {
+        SchemaReader key = new SchemaReader(record.key());
+        short version = key.int16();
+        if (version == OffsetCommitRecords.KEY_VERSION || version == OffsetCommitRecords.OLDEST_KEY_VERSION) {
+            return replayOffset(OffsetCommitRecords.readKey(key), record.value(), now);
+        }
+        if (version == GroupMetadataRecords.KEY_VERSION) {
+            return replayGroup(GroupMetadataRecords.readKey(key), record.value(), now);
+        }
+        if (ConsumerGroupRecords.isOneOf(version)) {
+            return replayConsumerGroup(version, key, record.value());
+        }
+        return StreamsGroupRecords.isOneOf(version) ? replayStreamsGroup(version, key, record.value()) : null;
+    }
+
+    private String replayStreamsGroup(short type, SchemaReader key, byte @Nullable [] value) {
+        String groupId = key.string();
+        StreamsGroup group =
+                value == null ? streamsGroups.get(groupId) : streamsGroups.computeIfAbsent(groupId, StreamsGroup::new);
+        if (group == null) {
+            return groupId;
+        }
+        memory.add(-group.sizeBytes());
+        if (StreamsGroupRecords.isGroupTombstone(type, value)) {
+            streamsGroups.remove(groupId);
+        } else {
+            StreamsGroupRecords.replay(type, key, value, group);
+            memory.add(group.sizeBytes());
+        }
+        return groupId;
+    }
+
+    private String replayConsumerGroup(short type, SchemaReader key, byte @Nullable [] value) {
+        String groupId = key.string();
+        if (ConsumerGroupRecords.isGroupTombstone(type, value)) {
+            ConsumerGroup ended = consumerGroups.remove(groupId);
+            memory.add(ended == null ? 0 : -ended.sizeBytes());
+            return groupId;
+        }
+        ConsumerGroup group = value == null
+                ? consumerGroups.get(groupId)
+                : consumerGroups.computeIfAbsent(groupId, ConsumerGroup::new);
+        if (group != null) {
+            long before = group.sizeBytes();
+            ConsumerGroupRecords.replay(type, key, value, group);
+            memory.add(group.sizeBytes() - before);
+        }
+        return groupId;
+    }
+
+    private String replayOffset(OffsetCommitRecords.Key key, byte @Nullable [] value, ClockReading now) {
+        if (value == null) {
+            removeOffset(key);
+            pending.removeOffset(key);
+        } else {
+            put(key, stored(value, now));
+        }
+        return key.group();
+    }
+
+    private StoredOffset stored(byte[] value, ClockReading now) {
+        CommittedOffset offset = OffsetCommitRecords.readValue(value);
+        return new StoredOffset(offset, now.toMonotonicMs(offset.commitTimestampMs()), offsetsReplayed++);
+    }
+
+    private void put(OffsetCommitRecords.Key key, StoredOffset offset) {
+        offsets.computeIfAbsent(key.group(), group -> new TreeMap<>())
+                .computeIfAbsent(key.topic(), topic -> new TreeMap<>())
+                .put(key.partition(), offset);
+    }
+
+    /**
+     * Applies an offset that belongs to a transaction. Returns the id of its group, or null if the record is not an
+     * offset.
+     */
+    @Nullable
+    public String replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
+        SchemaReader reader = new SchemaReader(record.key());
+        byte[] value = record.value();
+        short version = reader.int16();
+        if (version != OffsetCommitRecords.KEY_VERSION && version != OffsetCommitRecords.OLDEST_KEY_VERSION
+                || value == null) {
+            return null;
+        }
+        OffsetCommitRecords.Key key = OffsetCommitRecords.readKey(reader);
+        pending.put(producerId, epoch, key, stored(value, now));
+        return key.group();
+    }
+
+    /** Ends the producer's transaction. Returns the ids of the groups that it had offsets for. */
+    public Set<String> replayEnd(long producerId, boolean isCommit) {
+        Set<String> groupIds = new HashSet<>();
+        pending.remove(producerId).forEach((key, ended) -> {
+            groupIds.add(key.group());
+            StoredOffset known = offset(key.group(), key.topic(), key.partition());
+            if (isCommit && (known == null || known.order() < ended.order())) {
+                put(key, ended);
+            }
+        });
+        return groupIds;
+    }
+
+    /** Returns whether an open transaction contains a new value for this offset. */
+    boolean isPending(String groupId, String topic, int partition) {
+        return pending.has(new OffsetCommitRecords.Key(groupId, topic, partition));
+    }
+
+    /** Returns the epoch of the producer's open transaction, or -1 if it has no pending offsets here. */
+    public short pendingEpoch(long producerId) {
+        return pending.epochOf(producerId);
+    }
+
+    boolean hasPending(String groupId) {
+        return pending.hasGroup(groupId);
+    }
+
+    private void removeOffset(OffsetCommitRecords.Key key) {
+        SortedMap<String, SortedMap<Integer, StoredOffset>> topics = offsets.get(key.group());
+        SortedMap<Integer, StoredOffset> partitions = topics == null ? null : topics.get(key.topic());
+        if (topics == null || partitions == null) {
+            return;
+        }
+        partitions.remove(key.partition());
+        if (partitions.isEmpty()) {
+            topics.remove(key.topic());
+        }
+        if (topics.isEmpty()) {
+            offsets.remove(key.group());
+        }
+    }
+
+    private String replayGroup(String groupId, byte @Nullable [] value, ClockReading now) {
+        Stored former;
+        if (value == null) {
+            former = groups.remove(groupId);
+        } else {
+            StoredGroup group = GroupMetadataRecords.readValue(value);
+            long stateTimestampMs = group.stateTimestampMs() == -1 ? now.wallMs() : group.stateTimestampMs();
+            former = groups.put(groupId, new Stored(group, now.toMonotonicMs(stateTimestampMs), value.length));
+            memory.add(value.length);
+        }
+        memory.add(former == null ? 0 : -former.sizeBytes());
+        return groupId;
+    }
+
+    /** Returns the stored metadata of a classic group, or null if there is none. */
+    @Nullable
+    public Stored group(String groupId) {
+        return groups.get(groupId);
+    }
+
+    /** Returns the group with this id if it uses the consumer protocol, otherwise null. */
+    @Nullable
+    public ConsumerGroup consumerGroup(String groupId) {
+        return consumerGroups.get(groupId);
+    }
+
+    /** Returns a live view of the groups that use the consumer protocol. */
+    public Collection<ConsumerGroup> consumerGroups() {
+        return consumerGroups.values();
+    }
+
+    /** Returns the group with this id if it uses the streams protocol, otherwise null. */
+    @Nullable
+    public StreamsGroup streamsGroup(String groupId) {
+        return streamsGroups.get(groupId);
+    }
+
+    /** Returns a live view of the groups that use the streams protocol. */
+    public Collection<StreamsGroup> streamsGroups() {
+        return streamsGroups.values();
+    }
+
+    /** Returns the group with this id if it uses the consumer or streams protocol, otherwise null. */
+    @Nullable
+    public EpochGroup epochGroup(String groupId) {
+        ConsumerGroup group = consumerGroups.get(groupId);
+        return group == null ? streamsGroups.get(groupId) : group;
+    }
+
+    /** Returns the ids of all groups with committed offsets, for all protocols. */
+    public Set<String> groupsWithOffsets() {
+        return offsets.keySet();
+    }
+
+    /** Returns the group's offsets by topic and partition; empty if there are none. */
+    public SortedMap<String, SortedMap<Integer, StoredOffset>> offsets(String groupId) {
+        SortedMap<String, SortedMap<Integer, StoredOffset>> topics = offsets.get(groupId);
+        return topics == null ? Collections.emptySortedMap() : topics;
+    }
+
+    /** Returns the committed offset of a group for a partition, or null if there is none. */
+    @Nullable
+    public StoredOffset offset(String groupId, String topic, int partition) {
+        SortedMap<Integer, StoredOffset> partitions = offsets(groupId).get(topic);
+        return partitions == null ? null : partitions.get(partition);
+    }
+
+    /** Returns whether a group has metadata, committed offsets or offsets in an open transaction. */
+    public boolean contains(String groupId) {
+        return groups.containsKey(groupId)
+                || offsets.containsKey(groupId)
+                || consumerGroups.containsKey(groupId)
+                || streamsGroups.containsKey(groupId)
+                || pending.hasGroup(groupId);
+    }
+
+    /** Returns the whole content in a form that tests can compare. It does not include monotonic times. */
+    public Map<String, Object> contents() {
+        Map<String, Object> contents = new TreeMap<>();
+        groups.forEach((groupId, stored) -> contents.put("group " + groupId, stored.group()));
+        consumerGroups.forEach((groupId, group) -> contents.put("consumer group " + groupId, group.contents()));
+        streamsGroups.forEach((groupId, group) -> contents.put("streams group " + groupId, group.contents()));
+        offsets.forEach((groupId, topics) ->
+                topics.forEach((topic, partitions) -> partitions.forEach((partition, stored) ->
+                        contents.put("offset " + groupId + " " + topic + " " + partition, stored.offset()))));
+        pending.contents(contents);
+        return contents;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof GroupStore that && contents().equals(that.contents());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(contents());
+    }
+}

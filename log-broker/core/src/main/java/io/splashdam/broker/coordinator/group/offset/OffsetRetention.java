@@ -1,0 +1,66 @@
+package io.splashdam.broker.coordinator.group.offset;
+
+import io.splashdam.broker.config.GroupConfig;
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
+import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
+import io.splashdam.broker.coordinator.group.classic.ConsumerSubscription;
+import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import io.splashdam.broker.coordinator.group.offset.GroupStore.Stored;
+import io.splashdam.broker.coordinator.group.offset.GroupStore.StoredOffset;
+
+/**
+ * Decides when a committed offset expires (KIP-211).
+ *
+ * <p>An offset expires after {@code offsets.retention.minutes}. The start of this period depends on the group:
+ *
+ * <ul>
+ * <li>empty classic group: when the last member left, or at the commit if that is later;
+ * <li>stable consumer group: at the commit, for topics that no member subscribes to;
+ * <li>group with the consumer or streams protocol, empty or not: at the commit, for topics that no member subscribes to;
+ * <li>group that only has committed offsets: at the commit;
+ * <li>group in a rebalance, or group of another protocol type with members: offsets do not expire.
+ * </ul>
+ *
+ * <p>Times are measured on the monotonic clock, so that a change of the system time does not delete all offsets.
+ */
+final class OffsetRetention {
+    private final GroupConfig config;
+
+    OffsetRetention(GroupConfig config) {
+        this.config = config;
+    }
+
+    /** Returns whether an offset of a group with the consumer or streams protocol has expired. */
+    boolean isExpired(EpochGroup group, String topic, StoredOffset offset, ClockReading now) {
+        return !group.isSubscribedTo(topic) && now.nowMs() - offset.committedAtMs() >= lifetimeMs(offset.offset());
+    }
+
+    /** Returns the retention time that the client has requested, or the broker's default. */
+    private long lifetimeMs(CommittedOffset committed) {
+        return committed.expireTimestampMs() == CommittedOffset.NO_EXPIRY
+                ? config.offsetsRetentionMs()
+                : committed.expireTimestampMs() - committed.commitTimestampMs();
+    }
+
+    /** Returns whether an offset of a classic group has expired. */
+    boolean isExpired(ClassicGroup group, GroupStore store, String topic, StoredOffset offset, ClockReading now) {
+        boolean isEmpty = group.isIn(ClassicGroupState.EMPTY);
+        if (!isEmpty && (!group.isIn(ClassicGroupState.STABLE) || !group.isConsumerGroup())) {
+            return false;
+        }
+        if (!isEmpty && ConsumerSubscription.mayBeSubscribedTo(group, topic)) {
+            return false;
+        }
+        CommittedOffset committed = offset.offset();
+        if (committed.expireTimestampMs() != CommittedOffset.NO_EXPIRY) {
+            return now.nowMs() - offset.committedAtMs() >= lifetimeMs(committed);
+        }
+        long sinceMs = offset.committedAtMs();
+        Stored stored = store.group(group.groupId());
+        if (isEmpty && stored != null && stored.group().members().isEmpty()) {
+            sinceMs = Math.max(sinceMs, stored.sinceMs());
+        }
+        return now.nowMs() - sinceMs >= config.offsetsRetentionMs();
+    }
+}

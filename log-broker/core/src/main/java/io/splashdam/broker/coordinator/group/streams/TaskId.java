@@ -1,0 +1,43 @@
+package io.splashdam.broker.coordinator.group.streams;
+
+import io.splashdam.broker.coordinator.GroupMemory;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/** Identifies a task, which processes one partition of each input topic of a subtopology. */
+public record TaskId(String subtopologyId, int partition) implements Comparable<TaskId> {
+    @Override
+    public int compareTo(TaskId other) {
+        int order = subtopologyId.compareTo(other.subtopologyId);
+        return order == 0 ? Integer.compare(partition, other.partition) : order;
+    }
+
+    /** Returns the partitions of tasks by subtopology, as requests and records contain them. */
+    public static SortedMap<String, List<Integer>> bySubtopology(SortedSet<TaskId> tasks) {
+        SortedMap<String, List<Integer>> partitions = new TreeMap<>();
+        for (TaskId task : tasks) {
+            partitions
+                    .computeIfAbsent(task.subtopologyId, id -> new ArrayList<>())
+                    .add(task.partition);
+        }
+        return partitions;
+    }
+
+    /** Returns the estimated memory for these tasks in a collection. */
+    static long sizeBytes(Collection<TaskId> tasks) {
+        long bytes = 0;
+        for (TaskId task : tasks) {
+            bytes += 2L * GroupMemory.ELEMENT_BYTES + task.subtopologyId.length();
+        }
+        return bytes;
+    }
+
+    @Override
+    public String toString() {
+        return subtopologyId + "_" + partition;
+    }
+}

@@ -1,0 +1,500 @@
+package io.splashdam.broker.coordinator.transaction;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.config.TransactionConfig;
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.Completion;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.coordinator.CoordinatorShard;
+import io.splashdam.broker.coordinator.Decision;
+import io.splashdam.broker.coordinator.Effect;
+import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.coordinator.transaction.TransactionEntry.Waiter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transactional ids of one partition of {@code __transaction_state}.
+ *
+ * <p>Pure: it has no clock, file or thread. Owned by the thread that drives the runtime.
+ */
+final class TransactionShard implements CoordinatorShard {
+    /**
+     * How long a request to add partitions waits until the previous transaction is complete. Then the producer must
+     * retry. The same value as in Kafka.
+     */
+    static final long ADD_MAX_WAIT_MS = 100;
+
+    /** The time before markers are written again after the first failure. It doubles with each further one. */
+    private static final long MARKER_RETRY_MIN_MS = 10;
+
+    private static final long MARKER_RETRY_MAX_MS = 200;
+
+    /** The maximum number of entries that one timer call handles, so that requests are not delayed. */
+    private static final int MAX_ENTRIES_PER_STEP = 256;
+
+    private final TransactionConfig config;
+    private final int maxDecisionBytes;
+    private final TransactionListener listener;
+    private final BooleanSupplier isVersion2;
+    private final Map<String, EmbeddedProducer> embedded;
+    private boolean isLoaded;
+    private final Map<String, TransactionEntry> entries = new HashMap<>();
+    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
+    private final ArrayDeque<String> toExpire = new ArrayDeque<>();
+    private long nextExpiryMs = Long.MAX_VALUE;
+
+    /** A timer of an entry. It is obsolete if the entry's {@link TransactionEntry#wakeUpMs} has another value. */
+    private record WakeUp(long atMs, TransactionEntry entry) {}
+
+    /**
+     * Creates an empty shard.
+     *
+     * @param isVersion2 returns whether the broker uses transaction version 2 ({@code transaction.version})
+     * @param embedded the embedded producers of all shards by transactional id; must be thread-safe
+     */
+    TransactionShard(
+            TransactionConfig config,
+            int maxDecisionBytes,
+            BooleanSupplier isVersion2,
+            TransactionListener listener,
+            Map<String, EmbeddedProducer> embedded) {
+        this.config = config;
+        this.embedded = embedded;
+        this.isVersion2 = isVersion2;
+        this.maxDecisionBytes = maxDecisionBytes;
+        this.listener = listener;
+    }
+
+    // ---- the log
+
+    @Override
+    public void replay(CoordinatorRecord record, ClockReading now) {
+        String transactionalId = TransactionRecords.transactionalId(record);
+        byte[] value = record.value();
+        if (transactionalId == null) {
+            return;
+        }
+        if (value == null) {
+            entries.remove(transactionalId);
+            updateEmbedded(transactionalId, null);
+            return;
+        }
+        Transaction stored = TransactionRecords.read(value);
+        TransactionEntry known = entries.get(transactionalId);
+        boolean isContinued = isLoaded && known != null && known.stored.state() == TransactionState.ONGOING;
+        TransactionEntry entry = entries.computeIfAbsent(transactionalId, id -> new TransactionEntry(id, stored));
+        // For a transaction that continues, the start time stays, because the wall clock may have changed since then.
+        if (!isContinued) {
+            entry.startedAtMs = now.toMonotonicMs(stored.startMs());
+        }
+        entry.stored = stored;
+        entry.updatedAtMs = now.toMonotonicMs(stored.updateMs());
+        entry.retryAtMs = TransactionEntry.NEVER;
+        entry.retryBackoffMs = 0;
+        entry.unmarked = Set.of();
+        updateEmbedded(transactionalId, stored);
+        schedule(entry);
+    }
+
+    private void updateEmbedded(String transactionalId, @Nullable Transaction stored) {
+        EmbeddedProducer producer = isLoaded ? embedded.get(transactionalId) : null;
+        if (producer != null) {
+            producer.updateFrom(stored);
+        }
+    }
+
+    /** Writes the markers of all transactions whose outcome is decided, because some of them may be missing. */
+    @Override
+    public Decision onLoaded(ClockReading now) {
+        List<Effect> markers = new ArrayList<>();
+        for (TransactionEntry entry : entries.values()) {
+            if (entry.stored.state().isPrepared()) {
+                markers.add(WriteMarkers.of(entry.transactionalId, entry.stored));
+            }
+        }
+        isLoaded = true;
+        entries.forEach((id, entry) -> updateEmbedded(id, entry.stored));
+        nextExpiryMs = now.nowMs() + config.expirationCheckIntervalMs();
+        return new Decision(List.of(), List.of(), markers, null);
+    }
+
+    // ---- producers
+
+    /**
+     * Handles InitProducerId.
+     *
+     * @param newProducerId a new producer id; -1 if none was requested yet
+     */
+    Decision init(
+            InitProducerRequest request,
+            long newProducerId,
+            PendingRequest<ProducerIdResponse> pendingRequest,
+            ClockReading now) {
+        TransactionEntry entry = entries.get(request.transactionalId());
+        Transaction known = entry == null ? null : entry.stored;
+        short lastEpoch = entry == null ? Transaction.NO_EPOCH : entry.lastEpoch;
+        InitProducer.Result result =
+                InitProducer.decide(known, lastEpoch, request, isVersion2.getAsBoolean(), newProducerId, now.wallMs());
+        Transaction next = result.next();
+        if (result.needsProducerId()) {
+            return Decision.respond(pendingRequest, ProducerIdResponse.NEEDS_PRODUCER_ID);
+        }
+        if (next == null) {
+            return Decision.respond(pendingRequest, ProducerIdResponse.failed(result.error()));
+        }
+        if (entry != null) {
+            entry.lastEpoch = result.lastEpoch();
+        }
+        ProducerIdResponse response =
+                result.error().isNone() ? ProducerIdResponse.of(next) : ProducerIdResponse.failed(result.error());
+        return step(request.transactionalId(), next, pendingRequest, response);
+    }
+
+    /**
+     * Returns a decision that appends the new state, writes the markers if the outcome is decided, and sends a
+     * response.
+     */
+    private static <R> Decision step(
+            String transactionalId, Transaction next, PendingRequest<R> pendingRequest, R response) {
+        return new Decision(
+                List.of(TransactionRecords.of(transactionalId, next)),
+                List.of(new Completion<>(pendingRequest, response)),
+                next.state().isPrepared() ? List.of(WriteMarkers.of(transactionalId, next)) : List.of(),
+                null);
+    }
+
+    Decision end(
+            EndTransactionRequest request,
+            long newProducerId,
+            PendingRequest<ProducerIdResponse> pendingRequest,
+            ClockReading now) {
+        TransactionEntry entry = entries.get(request.transactionalId());
+        if (entry == null) {
+            return Decision.respond(pendingRequest, ProducerIdResponse.failed(ErrorCode.INVALID_PRODUCER_ID_MAPPING));
+        }
+        EndTransaction.Result result = EndTransaction.decide(entry.stored, request, newProducerId, now.wallMs());
+        Transaction prepared = result.prepared();
+        if (result.needsProducerId()) {
+            return Decision.respond(pendingRequest, ProducerIdResponse.NEEDS_PRODUCER_ID);
+        }
+        if (!result.error().isNone()) {
+            notifyRejected(request, result.error(), entry.stored);
+            return Decision.respond(pendingRequest, ProducerIdResponse.failed(result.error()));
+        }
+        if (prepared == null) {
+            return Decision.respond(pendingRequest, ProducerIdResponse.of(entry.stored));
+        }
+        if (request.isVersion2()) {
+            entry.lastEpoch = entry.stored.epoch();
+        }
+        // Returns the epoch after completion: if the epochs are exhausted, the producer continues with the next
+        // producer id.
+        Transaction after = prepared.completed(now.wallMs());
+        return step(request.transactionalId(), prepared, pendingRequest, ProducerIdResponse.of(after));
+    }
+
+    private void notifyRejected(EndTransactionRequest request, ErrorCode error, Transaction known) {
+        if (error == ErrorCode.INVALID_TXN_STATE) {
+            listener.onEndRejected(request, known.state(), known.producerId(), known.epoch());
+        }
+    }
+
+    // ---- embedded producers
+
+    /** Registers an embedded producer, which is notified from now on when the owner of its transactional id changes. */
+    Decision registerEmbedded(EmbeddedProducer producer, PendingRequest<ErrorCode> pendingRequest) {
+        TransactionEntry entry = entries.get(producer.transactionalId());
+        producer.updateFrom(entry == null ? null : entry.stored);
+        if (producer.error().isNone()) {
+            embedded.put(producer.transactionalId(), producer);
+        }
+        return Decision.respond(pendingRequest, producer.error());
+    }
+
+    /**
+     * Applies a record that the embedded producer has already written to the log, unless a later decision has replaced
+     * it.
+     */
+    Decision onCommittedAtomically(
+            EmbeddedProducer producer,
+            CoordinatorRecord record,
+            PendingRequest<ErrorCode> pendingRequest,
+            ClockReading now) {
+        TransactionEntry entry = entries.get(producer.transactionalId());
+        if (entry != null && producer.owns(entry.stored)) {
+            replay(record, now);
+        }
+        return Decision.respond(pendingRequest, ErrorCode.NONE);
+    }
+
+    // ---- partitions
+
+    Decision add(AddPartitionsRequest request, PendingRequest<AddPartitionsResponse> pendingRequest, ClockReading now) {
+        TransactionEntry entry = entries.get(request.transactionalId());
+        ErrorCode error = entry == null
+                ? ErrorCode.INVALID_PRODUCER_ID_MAPPING
+                : check(entry.stored, request.producerId(), request.epoch());
+        if (error == ErrorCode.CONCURRENT_TRANSACTIONS && entry != null) {
+            entry.waiters.add(new Waiter(request, pendingRequest, now.nowMs() + ADD_MAX_WAIT_MS));
+            schedule(entry);
+            return Decision.EMPTY;
+        }
+        if (!error.isNone() || entry == null) {
+            return Decision.respond(pendingRequest, AddPartitionsResponse.failed(error));
+        }
+        List<CoordinatorRecord> records = new ArrayList<>(1);
+        add(entry.stored, request, now, records);
+        return new Decision(records, List.of(new Completion<>(pendingRequest, responseFor(records))));
+    }
+
+    private AddPartitionsResponse responseFor(List<CoordinatorRecord> records) {
+        boolean isTooLarge = records.removeIf(record -> record.sizeBytes() > maxDecisionBytes);
+        return AddPartitionsResponse.failed(isTooLarge ? ErrorCode.INVALID_REQUEST : ErrorCode.NONE);
+    }
+
+    /** Returns the state with the added partitions, and appends it to {@code records} if it has changed. */
+    private static Transaction add(
+            Transaction to, AddPartitionsRequest request, ClockReading now, List<CoordinatorRecord> records) {
+        boolean isNew =
+                to.state() != TransactionState.ONGOING || !to.partitions().containsAll(request.partitions());
+        if (!isNew) {
+            return to;
+        }
+        short version = request.isVersion2() ? Transaction.VERSION_2 : 0;
+        Transaction with = to.withPartitions(request.partitions(), version, now.wallMs());
+        records.add(TransactionRecords.of(request.transactionalId(), with));
+        return with;
+    }
+
+    /** Returns NONE if the producer owns the transactional id and may write now, otherwise the error. */
+    private static ErrorCode check(Transaction now, long producerId, short epoch) {
+        if (now.state().isPrepared()) {
+            // The owner of the id is known only when this transaction is complete.
+            return ErrorCode.CONCURRENT_TRANSACTIONS;
+        }
+        if (now.producerId() != producerId) {
+            return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
+        }
+        return now.epoch() == epoch ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
+    }
+
+    /** Checks whether the partitions were added, for a client that adds partitions before it produces to them. */
+    Decision verify(AddPartitionsRequest request, PendingRequest<AddPartitionsResponse> pendingRequest) {
+        TransactionEntry entry = entries.get(request.transactionalId());
+        ErrorCode error = entry == null
+                ? ErrorCode.INVALID_PRODUCER_ID_MAPPING
+                : check(entry.stored, request.producerId(), request.epoch());
+        if (!error.isNone() || entry == null) {
+            return Decision.respond(pendingRequest, AddPartitionsResponse.failed(error));
+        }
+        Set<TopicPartition> missing = new HashSet<>(request.partitions());
+        missing.removeAll(entry.stored.partitions());
+        return Decision.respond(pendingRequest, new AddPartitionsResponse(ErrorCode.NONE, missing));
+    }
+
+    // ---- markers
+
+    /**
+     * Called when the markers of a transaction were written.
+     *
+     * @param unmarked the partitions whose markers could not be written; they are written again later
+     */
+    Decision onMarkersWritten(
+            WriteMarkers markers,
+            Set<TopicPartition> unmarked,
+            PendingRequest<ErrorCode> pendingRequest,
+            ClockReading now) {
+        TransactionEntry entry = entries.get(markers.transactionalId());
+        List<CoordinatorRecord> records = new ArrayList<>(1);
+        List<Completion<?>> completions = new ArrayList<>(1);
+        completions.add(new Completion<>(pendingRequest, ErrorCode.NONE));
+        if (entry != null && isOf(markers, entry.stored)) {
+            if (unmarked.isEmpty()) {
+                Transaction completed = entry.stored.completed(now.wallMs());
+                records.add(TransactionRecords.of(entry.transactionalId, completed));
+                addWaiting(entry, completed, now, records, completions);
+            } else {
+                entry.unmarked = unmarked;
+                entry.retryBackoffMs =
+                        Math.min(MARKER_RETRY_MAX_MS, Math.max(MARKER_RETRY_MIN_MS, 2 * entry.retryBackoffMs));
+                entry.retryAtMs = now.nowMs() + entry.retryBackoffMs;
+                schedule(entry);
+            }
+        }
+        return new Decision(records, completions);
+    }
+
+    private static boolean isOf(WriteMarkers markers, Transaction stored) {
+        return stored.state().isPrepared()
+                && stored.producerId() == markers.producerId()
+                && stored.epoch() == markers.epoch();
+    }
+
+    private void addWaiting(
+            TransactionEntry entry,
+            Transaction completed,
+            ClockReading now,
+            List<CoordinatorRecord> records,
+            List<Completion<?>> completions) {
+        Transaction current = completed;
+        for (Waiter waiter = entry.waiters.poll(); waiter != null; waiter = entry.waiters.poll()) {
+            AddPartitionsRequest request = waiter.request();
+            ErrorCode error = check(current, request.producerId(), request.epoch());
+            List<CoordinatorRecord> added = new ArrayList<>(1);
+            Transaction with = error.isNone() ? add(current, request, now, added) : current;
+            AddPartitionsResponse response = error.isNone() ? responseFor(added) : AddPartitionsResponse.failed(error);
+            current = response.error().isNone() ? with : current;
+            records.addAll(added);
+            completions.add(new Completion<>(waiter.pendingRequest(), response));
+        }
+    }
+
+    // ---- administration
+
+    Decision describe(String transactionalId, PendingRequest<DescribedTransaction> pendingRequest) {
+        TransactionEntry entry = entries.get(transactionalId);
+        return Decision.respond(
+                pendingRequest,
+                entry == null
+                        ? new DescribedTransaction(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, transactionalId, null)
+                        : new DescribedTransaction(ErrorCode.NONE, transactionalId, entry.stored));
+    }
+
+    Decision list(PendingRequest<ListedTransactions> pendingRequest) {
+        List<DescribedTransaction> all = new ArrayList<>(entries.size());
+        entries.forEach((id, entry) -> all.add(new DescribedTransaction(ErrorCode.NONE, id, entry.stored)));
+        return Decision.respond(pendingRequest, new ListedTransactions(ErrorCode.NONE, all));
+    }
+
+    // ---- timers
+
+    private void schedule(TransactionEntry entry) {
+        long deadlineMs = entry.nextDeadlineMs();
+        if (deadlineMs < entry.wakeUpMs) {
+            entry.wakeUpMs = deadlineMs;
+            wakeUps.add(new WakeUp(deadlineMs, entry));
+        }
+    }
+
+    @Override
+    public long nextDeadlineMs() {
+        WakeUp first = wakeUps.peek();
+        return Math.min(first == null ? Long.MAX_VALUE : first.atMs(), nextExpiryMs);
+    }
+
+    @Override
+    public Decision onTime(ClockReading now) {
+        List<CoordinatorRecord> records = new ArrayList<>();
+        List<Completion<?>> completions = new ArrayList<>();
+        List<Effect> effects = new ArrayList<>();
+        for (int i = 0; i < MAX_ENTRIES_PER_STEP; i++) {
+            TransactionEntry entry = nextDue(now);
+            if (entry == null) {
+                break;
+            }
+            if (entry.wakeUpMs <= now.nowMs()) {
+                entry.wakeUpMs = TransactionEntry.NEVER;
+                failExpiredWaiters(entry, now, completions);
+                if (!hasTimedOut(entry, now)) {
+                    retryMarkers(entry, now, effects);
+                    schedule(entry);
+                } else {
+                    // The record is replayed after this step, which sets the next timer.
+                    fence(entry, now, records, effects);
+                }
+            }
+        }
+        if (nextExpiryMs <= now.nowMs()) {
+            expire(now, records);
+        }
+        return new Decision(records, completions, effects, null);
+    }
+
+    private @Nullable TransactionEntry nextDue(ClockReading now) {
+        for (WakeUp first = wakeUps.peek(); first != null && first.atMs() <= now.nowMs(); first = wakeUps.peek()) {
+            wakeUps.poll();
+            TransactionEntry entry = first.entry();
+            if (entries.get(entry.transactionalId) == entry && entry.wakeUpMs == first.atMs()) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    private static void failExpiredWaiters(TransactionEntry entry, ClockReading now, List<Completion<?>> completions) {
+        for (Waiter first = entry.waiters.peek(); first != null && first.untilMs() <= now.nowMs(); ) {
+            completions.add(new Completion<>(
+                    first.pendingRequest(), AddPartitionsResponse.failed(ErrorCode.CONCURRENT_TRANSACTIONS)));
+            entry.waiters.remove();
+            first = entry.waiters.peek();
+        }
+    }
+
+    private static boolean hasTimedOut(TransactionEntry entry, ClockReading now) {
+        return entry.stored.state() == TransactionState.ONGOING && entry.timesOutAtMs() <= now.nowMs();
+    }
+
+    private void fence(
+            TransactionEntry entry, ClockReading now, List<CoordinatorRecord> records, List<Effect> effects) {
+        Transaction stored = entry.stored;
+        listener.onTimedOut(entry.transactionalId, stored.producerId(), stored.timeoutMs());
+        boolean isVersion2Now = isVersion2.getAsBoolean();
+        Transaction fenced = stored.fenced(isVersion2Now, Transaction.NO_PRODUCER_ID, now.wallMs());
+        entry.lastEpoch = isVersion2Now ? stored.epoch() : Transaction.NO_EPOCH;
+        records.add(TransactionRecords.of(entry.transactionalId, fenced));
+        effects.add(WriteMarkers.of(entry.transactionalId, fenced));
+    }
+
+    private static void retryMarkers(TransactionEntry entry, ClockReading now, List<Effect> effects) {
+        if (entry.stored.state().isPrepared() && entry.retryAtMs <= now.nowMs()) {
+            entry.retryAtMs = TransactionEntry.NEVER;
+            effects.add(WriteMarkers.of(entry.transactionalId, entry.stored).withPartitions(entry.unmarked));
+        }
+    }
+
+    /** Removes transactional ids that were not used for a long time. Checks only a part of the ids in each call. */
+    private void expire(ClockReading now, List<CoordinatorRecord> records) {
+        if (toExpire.isEmpty()) {
+            toExpire.addAll(entries.keySet());
+        }
+        for (int left = MAX_ENTRIES_PER_STEP; left > 0 && !toExpire.isEmpty(); left--) {
+            TransactionEntry entry = entries.get(toExpire.remove());
+            if (entry != null
+                    && entry.stored.state().isIdle()
+                    && !isEmbedded(entry)
+                    && now.nowMs() - entry.updatedAtMs >= config.idExpirationMs()) {
+                listener.onExpired(entry.transactionalId);
+                records.add(TransactionRecords.tombstone(entry.transactionalId));
+            }
+        }
+        if (toExpire.isEmpty()) {
+            nextExpiryMs = now.nowMs() + config.expirationCheckIntervalMs();
+        }
+    }
+
+    /** Returns whether an embedded producer owns the id and may start a transaction at any time. */
+    private boolean isEmbedded(TransactionEntry entry) {
+        EmbeddedProducer producer = embedded.get(entry.transactionalId);
+        return producer != null && producer.owns(entry.stored);
+    }
+
+    // ---- for tests
+
+    /** Returns the persistent state of each transactional id, for tests. */
+    Map<String, Transaction> contents() {
+        Map<String, Transaction> contents = new HashMap<>();
+        entries.forEach((id, entry) -> contents.put(id, entry.stored));
+        return contents;
+    }
+}

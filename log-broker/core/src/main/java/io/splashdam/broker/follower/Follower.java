@@ -1,0 +1,186 @@
+package io.splashdam.broker.follower;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.follower.LeaderConnection.Diverged;
+import io.splashdam.broker.follower.LeaderConnection.Fetched;
+import io.splashdam.broker.follower.LeaderConnection.OutOfRange;
+import io.splashdam.broker.follower.LeaderConnection.Position;
+import io.splashdam.broker.follower.LeaderConnection.Records;
+import io.splashdam.broker.follower.LeaderConnection.Refused;
+import io.splashdam.broker.follower.LogAdjustment.Kind;
+import io.splashdam.broker.log.EpochEnd;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.replication.ReplicationThrottle;
+import java.nio.ByteBuffer;
+
+/** Decides what one replica fetches, and what it does with the leader's response. Guarded by its {@link ReplicaFetcher}. */
+final class Follower {
+    /** The time after a consumer's fetch during which it is expected to fetch again. */
+    private static final long READER_TIMEOUT_MS = 30_000;
+
+    private final Partition partition;
+    private final long minFetchOffset;
+    private final Backoff backoff = new Backoff();
+    private final BatchView view = new BatchView();
+    private long leaderHighWatermark = Long.MAX_VALUE;
+    private long readUntilMs = Long.MIN_VALUE;
+
+    sealed interface Action {}
+
+    /** Appends the batches, which may be none, and then takes over the leader's offsets. */
+    record Append(Records records) implements Action {}
+
+    record Adjust(LogAdjustment adjustment) implements Action {}
+
+    record Retry(String reason) implements Action {}
+
+    Follower(Partition partition, long minFetchOffset) {
+        this.partition = partition;
+        this.minFetchOffset = minFetchOffset;
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    Backoff backoff() {
+        return backoff;
+    }
+
+    /** Returns whether this replica may only fetch what the throttle grants. */
+    boolean isThrottled() {
+        return partition.throttle() != null && !partition.isInSync() && partition.flushedEnd() < leaderHighWatermark;
+    }
+
+    /** Reports only flushed records, so that a committed record is durable on every in-sync replica. */
+    Position position(int maxBytes, long nowMs) {
+        long end = partition.flushedEnd();
+        return new Position(
+                partition.log().id(),
+                partition.leaderEpoch(),
+                Math.max(end, minFetchOffset),
+                partition.log().epochAt(end - 1),
+                partition.startOffset(),
+                maxBytes,
+                hasReaders(nowMs) && partition.highWatermark() < end ? partition.highWatermark() : Long.MAX_VALUE);
+    }
+
+    /** Learning each high watermark at once can double the number of fetches, so it is only done for consumers. */
+    private boolean hasReaders(long nowMs) {
+        if (partition.pollReaders()) {
+            readUntilMs = nowMs + READER_TIMEOUT_MS;
+        }
+        return nowMs < readUntilMs;
+    }
+
+    Action decide(Fetched fetched) {
+        if (fetched instanceof Records records) {
+            count(records);
+            return onRecords(records);
+        }
+        if (fetched instanceof Diverged diverged) {
+            return onDiverged(diverged.end());
+        }
+        if (fetched instanceof OutOfRange range) {
+            return onOutOfRange(range);
+        }
+        return new Retry(((Refused) fetched).error().name());
+    }
+
+    private void count(Records fetched) {
+        ReplicationThrottle throttle = partition.throttle();
+        if (throttle != null) {
+            throttle.record(fetched.batches().remaining(), !isThrottled());
+        }
+        leaderHighWatermark = fetched.highWatermark();
+    }
+
+    /**
+     * Truncates to where the leader's epoch ends in either log. If this log does not have that epoch, the next fetch
+     * compares an earlier one (KIP-101, KIP-279).
+     */
+    private Action onDiverged(EpochEnd leaders) {
+        long offset = Math.min(
+                leaders.endOffset(),
+                partition.log().endOffsetForEpoch(leaders.epoch()).endOffset());
+        return offset >= 0 && offset < partition.flushedEnd()
+                ? adjust(Kind.TRUNCATE, offset, 0)
+                : new Retry("the leader reports a divergence at offset " + leaders.endOffset() + " of epoch "
+                        + leaders.epoch() + ", which this log does not have");
+    }
+
+    private Action onOutOfRange(OutOfRange leaders) {
+        if (leaders.logEndOffset() < partition.flushedEnd()) {
+            return adjust(Kind.TRUNCATE, leaders.logEndOffset(), 0);
+        }
+        return leaders.logStartOffset() > partition.flushedEnd()
+                ? adjust(Kind.RESTART, leaders.logStartOffset(), 0)
+                : new Retry(ErrorCode.OFFSET_OUT_OF_RANGE.name());
+    }
+
+    private Action onRecords(Records fetched) {
+        if (hasUnconfirmedRecords(fetched.logStartOffset())) {
+            return adjust(Kind.RESTART, fetched.logStartOffset(), 0);
+        }
+        ByteBuffer batches = fetched.batches();
+        int validBytes = validBytes(batches);
+        if (validBytes > 0 || !view.wrap(batches, batches.position()).isComplete()) {
+            return new Append(new Records(
+                    batches.slice(batches.position(), validBytes), fetched.highWatermark(), fetched.logStartOffset()));
+        }
+        long end = partition.flushedEnd();
+        boolean isEmpty = end == partition.startOffset();
+        if (!isIntact()) {
+            return new Retry(
+                    "the batch at offset " + end + " is damaged, of a later leader epoch, or not in record format 2");
+        }
+        if (view.baseOffset() < end && isEmpty) {
+            // The leader's log start offset is within this batch.
+            return adjust(Kind.RESTART, view.baseOffset(), end);
+        }
+        if (view.lastOffset() - end > Integer.MAX_VALUE) {
+            return adjust(isEmpty ? Kind.RESTART : Kind.SKIP, view.baseOffset(), 0);
+        }
+        return new Retry(
+                "the batch at offset " + view.baseOffset() + " does not continue the log, which ends at " + end);
+    }
+
+    /**
+     * Returns whether the log ends with records of an earlier leader that may be uncommitted, and that this leader cannot
+     * compare because its log starts after them. A higher log start offset would not undo their open transactions.
+     */
+    private boolean hasUnconfirmedRecords(long leaderStart) {
+        long end = partition.flushedEnd();
+        return leaderStart >= end
+                && partition.highWatermark() < end
+                && partition.log().epochAt(end - 1) < partition.leaderEpoch();
+    }
+
+    /**
+     * Returns the size of the batches that can be appended. Their records are not checked: the leader has done so, and a
+     * replica must equal its log in any case.
+     */
+    private int validBytes(ByteBuffer batches) {
+        long end = partition.flushedEnd();
+        long nextOffset = end;
+        int at = batches.position();
+        while (view.wrap(batches, at).isComplete()
+                && isIntact()
+                && view.baseOffset() >= nextOffset
+                && view.lastOffset() - end <= Integer.MAX_VALUE) {
+            nextOffset = view.nextOffset();
+            at += view.sizeBytes();
+        }
+        return at - batches.position();
+    }
+
+    /** A former leader may truncate and overwrite its file while the kernel is still sending it (KAFKA-18723). */
+    private boolean isIntact() {
+        return view.isValid() && view.leaderEpoch() <= partition.leaderEpoch();
+    }
+
+    private Action adjust(Kind kind, long offset, long fetchFrom) {
+        return new Adjust(new LogAdjustment(partition, kind, offset, fetchFrom));
+    }
+}

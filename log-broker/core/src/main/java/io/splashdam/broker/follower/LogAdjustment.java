@@ -1,0 +1,34 @@
+package io.splashdam.broker.follower;
+
+import io.splashdam.broker.log.LogCheckpoint;
+import io.splashdam.broker.partition.Partition;
+import java.io.IOException;
+
+/**
+ * Describes how a follower must change its log before it can fetch again.
+ *
+ * @param partition the replica, which is no longer being fetched
+ * @param kind what happens to the existing records
+ * @param offset the new log end offset
+ * @param minFetchOffset the lowest offset to fetch from afterwards, because the leader's log starts there
+ */
+public record LogAdjustment(Partition partition, Kind kind, long offset, long minFetchOffset) {
+    /** Specifies what happens to the existing records. */
+    public enum Kind {
+        /** Records from the offset on are removed. */
+        TRUNCATE,
+        /** All records are removed. */
+        RESTART,
+        /** All records are kept, and a gap follows them. */
+        SKIP
+    }
+
+    /** Prepares the change for the checkpointer. */
+    public LogCheckpoint.Truncation plan() throws IOException {
+        return switch (kind) {
+            case TRUNCATE -> partition.log().planTruncation(offset);
+            case RESTART -> partition.log().planRestart(offset);
+            case SKIP -> partition.log().planSkip(offset);
+        };
+    }
+}

@@ -1,0 +1,285 @@
+package io.splashdam.broker.follower;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.follower.LeaderConnection.Fetched;
+import io.splashdam.broker.follower.LeaderConnection.Position;
+import io.splashdam.broker.follower.LeaderConnection.Records;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.ReplicationThrottle;
+import io.splashdam.broker.ring.AppendCallback;
+import io.splashdam.broker.ring.AppendTask;
+import io.splashdam.broker.ring.Ring;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches partitions that one broker leads and this broker follows. The next request is sent when the records of the
+ * previous one are flushed, because its offsets acknowledge them. A replica is dropped when its partition is closed.
+ *
+ * <p>Methods are synchronized, because network threads, the ring and the scheduler call them in turns. None blocks.
+ */
+public final class ReplicaFetcher {
+    private static final Logger log = LoggerFactory.getLogger(ReplicaFetcher.class);
+
+    private final int leaderId;
+    private final Services services;
+    private final Backoff backoff = new Backoff();
+
+    /** A replica that got records moves to the end, so that all get their share of a response. */
+    private final Map<TopicIdPartition, Follower> followers = new LinkedHashMap<>();
+
+    private @Nullable LeaderConnection connection;
+    private @Nullable Round round;
+
+    /**
+     * Holds what all fetchers of a broker share.
+     *
+     * @param connections opens a connection to the broker with the given id
+     * @param ring appends the batches
+     * @param scheduler runs retries and {@code adjuster}
+     * @param adjuster changes the logs and adds their replicas again; it may block
+     * @param throttle limits the replicas that are throttled and not in sync
+     * @param maxWaitMs {@code replica.fetch.wait.max.ms}
+     */
+    public record Services(
+            IntFunction<LeaderConnection> connections,
+            Ring ring,
+            Scheduler scheduler,
+            Consumer<List<LogAdjustment>> adjuster,
+            ReplicationThrottle throttle,
+            int maxWaitMs) {}
+
+    /** Creates a fetcher without replicas. */
+    public ReplicaFetcher(int leaderId, Services services) {
+        this.leaderId = leaderId;
+        this.services = services;
+    }
+
+    /**
+     * Adds a replica. Call {@link #wakeUp} after the last one.
+     *
+     * @param minFetchOffset see {@link LogAdjustment#minFetchOffset}; normally 0
+     */
+    public synchronized void add(Partition partition, long minFetchOffset) {
+        followers.put(partition.log().id(), new Follower(partition, minFetchOffset));
+        backoff.reset();
+        if (round != null && round.pendingSteps == 0) {
+            // The leader holds the current request while it has no records, and a new leader commits nothing meanwhile.
+            disconnect();
+        }
+    }
+
+    /** Sends the next request, unless one is in progress. */
+    public synchronized void wakeUp() {
+        if (round != null) {
+            return;
+        }
+        followers.values().removeIf(each -> each.partition().isClosed());
+        if (followers.isEmpty()) {
+            disconnect();
+            return;
+        }
+        Round next = new Round();
+        round = next;
+        List<Position> positions = new ArrayList<>(followers.size());
+        long waitMs = addDue(positions);
+        if (positions.isEmpty()) {
+            services.scheduler().schedule(waitMs, () -> finish(next));
+            return;
+        }
+        if (connection == null) {
+            connection = services.connections().apply(leaderId);
+        }
+        connection.fetch(positions, (int) waitMs, next);
+    }
+
+    /** Adds the positions of the replicas that may fetch now. Returns the time until the next request is due. */
+    private long addDue(List<Position> positions) {
+        long nowMs = services.scheduler().nowMs();
+        long waitMs = services.maxWaitMs();
+        int shareBytes = throttledShareBytes();
+        for (Follower each : followers.values()) {
+            long delayMs = Math.max(backoff.remainingMs(nowMs), each.backoff().remainingMs(nowMs));
+            int maxBytes = each.isThrottled() ? shareBytes : Integer.MAX_VALUE;
+            if (delayMs > 0) {
+                waitMs = Math.min(waitMs, delayMs);
+            } else if (maxBytes > 0) {
+                positions.add(each.position(maxBytes, nowMs));
+            } else {
+                waitMs = Math.min(waitMs, Math.max(1, services.throttle().delayMs(leaderId)));
+            }
+        }
+        return waitMs;
+    }
+
+    /** Returns how many bytes each throttled replica may fetch now. */
+    private int throttledShareBytes() {
+        int throttled = 0;
+        for (Follower each : followers.values()) {
+            throttled += each.isThrottled() ? 1 : 0;
+        }
+        int grantedBytes = throttled == 0 ? 0 : services.throttle().grant(leaderId);
+        return grantedBytes == 0 ? 0 : Math.max(1, grantedBytes / throttled);
+    }
+
+    private synchronized void finish(Round finished) {
+        if (round == finished) {
+            round = null;
+            wakeUp();
+        }
+    }
+
+    private void disconnect() {
+        round = null;
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+
+    private synchronized void handleFailure(Round failed, String reason) {
+        if (round == failed) {
+            if (backoff.onFailure(services.scheduler().nowMs())) {
+                report("all", reason);
+            }
+            disconnect();
+            wakeUp();
+        }
+    }
+
+    private synchronized void handleResponse(
+            Round answered, Map<TopicIdPartition, Fetched> partitions, Runnable release) {
+        if (round != answered) {
+            release.run();
+            return;
+        }
+        backoff.reset();
+        answered.release = release;
+        answered.pendingSteps = 1;
+        List<LogAdjustment> adjustments = new ArrayList<>();
+        partitions.forEach((id, fetched) -> {
+            Follower follower = followers.get(id);
+            if (follower != null && !follower.partition().isClosed()) {
+                act(answered, follower, follower.decide(fetched), adjustments);
+            }
+        });
+        if (!adjustments.isEmpty()) {
+            services.scheduler().schedule(0, () -> services.adjuster().accept(adjustments));
+        }
+        finishStep(answered);
+    }
+
+    private void act(Round current, Follower follower, Follower.Action action, List<LogAdjustment> adjustments) {
+        if (action instanceof Follower.Append append) {
+            append(current, follower, append.records());
+        } else if (action instanceof Follower.Adjust adjust) {
+            followers.remove(follower.partition().log().id());
+            adjustments.add(adjust.adjustment());
+        } else if (action instanceof Follower.Retry retry) {
+            delay(follower, retry.reason());
+        }
+    }
+
+    private void append(Round current, Follower follower, Records records) {
+        if (!records.batches().hasRemaining()) {
+            onCopied(current, follower, records);
+            return;
+        }
+        Partition partition = follower.partition();
+        followers.remove(partition.log().id());
+        followers.put(partition.log().id(), follower);
+        current.pendingSteps++;
+        AppendCallback callback = new AppendCallback() {
+            @Override
+            public void onAppended(long baseOffset, long logAppendTimeMs) {
+                onCopied(current, follower, records);
+                finishStep(current);
+            }
+
+            @Override
+            public void onRejected(ErrorCode error, String message) {
+                delay(follower, message);
+                // If the disk is full, the leader's deletions must still free space here.
+                takeOffsets(current, partition, records);
+                finishStep(current);
+            }
+        };
+        services.ring()
+                .submit(() -> services.ring().tryAppend(partition, records.batches(), AppendRule.COPY, callback));
+    }
+
+    private synchronized void onCopied(Round current, Follower follower, Records leaders) {
+        follower.backoff().reset();
+        takeOffsets(current, follower.partition(), leaders);
+    }
+
+    private synchronized void takeOffsets(Round current, Partition partition, Records leaders) {
+        partition.followHighWatermark(leaders.highWatermark());
+        long startOffset = Math.min(leaders.logStartOffset(), partition.highWatermark());
+        if (startOffset > partition.startOffset()) {
+            current.pendingSteps++;
+            services.ring().run(new AppendTask() {
+                @Override
+                public void run(long nowMs) {
+                    if (!partition.isClosed()) {
+                        partition.log().advanceStartOffset(startOffset);
+                    }
+                }
+
+                @Override
+                public void onFlushed() {
+                    finishStep(current);
+                }
+            });
+        }
+    }
+
+    private synchronized void finishStep(Round current) {
+        if (--current.pendingSteps == 0) {
+            current.release.run();
+            finish(current);
+        }
+    }
+
+    private synchronized void delay(Follower follower, String reason) {
+        if (follower.backoff().onFailure(services.scheduler().nowMs())) {
+            report(follower.partition().toString(), reason);
+        }
+    }
+
+    private void report(String partition, String reason) {
+        log.warn(EventLine.of("replica.fetch.failing")
+                .with("partition", partition)
+                .with("leader", leaderId)
+                .with("reason", reason)
+                .toString());
+    }
+
+    /** One request with the appends of its response, or a pause while all replicas are delayed. */
+    private final class Round implements LeaderConnection.Callback {
+        /** The operations in the ring that the next request waits for; 0 until the response has arrived. */
+        private int pendingSteps;
+
+        private Runnable release = () -> {};
+
+        @Override
+        public void onResponse(Map<TopicIdPartition, Fetched> partitions, Runnable releaseBatches) {
+            handleResponse(this, partitions, releaseBatches);
+        }
+
+        @Override
+        public void onFailure(String reason) {
+            handleFailure(this, reason);
+        }
+    }
+}

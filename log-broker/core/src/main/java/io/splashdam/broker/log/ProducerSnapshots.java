@@ -1,0 +1,168 @@
+package io.splashdam.broker.log;
+
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.DiskFile;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.segment.AbortedTransaction;
+import io.splashdam.broker.log.segment.BatchScanner;
+import io.splashdam.broker.log.segment.LogEnd;
+import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.producer.CompletedTransaction;
+import io.splashdam.broker.producer.CorruptSnapshotException;
+import io.splashdam.broker.producer.ProducerStates;
+import io.splashdam.broker.record.BatchView;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages the producer snapshots of a log, one file per offset. Restores the producer states from the newest snapshot
+ * and the batches after it. Owned by the append thread, and before that by recovery.
+ */
+public final class ProducerSnapshots {
+    private static final Logger log = LoggerFactory.getLogger(ProducerSnapshots.class);
+
+    private final Disk disk;
+    private final String directory;
+    private final Queue<String> unforced = new ConcurrentLinkedQueue<>();
+    /**
+     * The offset of the newest snapshot within a segment, or -1. At most one such snapshot is kept; those at the start
+     * of a segment are not counted.
+     */
+    private long newestWithin = -1;
+
+    /** Creates an accessor for the snapshots in the directory of a log. */
+    public ProducerSnapshots(Disk disk, String directory) {
+        this.disk = disk;
+        this.directory = directory;
+    }
+
+    private String path(long offset) {
+        return directory + '/' + LogFiles.name(offset) + LogFiles.SNAPSHOT;
+    }
+
+    /** Writes a snapshot of the producer states at {@code offset}. */
+    void write(ProducerStates producers, long offset, boolean isSegmentBegin) throws IOException {
+        LogFiles.writeAt(disk, path(offset), 0, ByteBuffer.wrap(producers.snapshot()), false);
+        unforced.add(path(offset));
+        if (newestWithin >= 0 && newestWithin != offset) {
+            disk.delete(path(newestWithin));
+        }
+        newestWithin = isSegmentBegin ? -1 : offset;
+    }
+
+    /**
+     * Forces new snapshots, but not their names. If a snapshot is lost in a power failure, the next start reads more of
+     * the log. Called by the checkpointer.
+     */
+    void force() throws IOException {
+        for (String path = unforced.poll(); path != null; path = unforced.poll()) {
+            if (disk.exists(path)) {
+                try (DiskFile file = disk.openBriefly(path)) {
+                    file.force();
+                }
+            }
+        }
+    }
+
+    /** Deletes the snapshots above {@code offset} after a truncation. The caller must force the directory. */
+    public void deleteAfter(long offset) throws IOException {
+        for (long snapshot : offsets()) {
+            if (snapshot > offset) {
+                disk.delete(path(snapshot));
+            }
+        }
+        if (newestWithin > offset) {
+            newestWithin = -1;
+        }
+    }
+
+    private List<Long> offsets() throws IOException {
+        List<Long> offsets = new ArrayList<>();
+        for (String name : disk.list(directory)) {
+            long offset = LogFiles.offsetOf(name, LogFiles.SNAPSHOT);
+            if (offset >= 0) {
+                offsets.add(offset);
+            }
+        }
+        return offsets;
+    }
+
+    /**
+     * Restores the producer states at {@code end} from the newest valid snapshot and the batches after it.
+     *
+     * @param abortsKnownTo the transaction indexes are complete below this offset. Aborted transactions whose markers
+     *     are at or above it are added to them
+     */
+    ProducerStates load(Segment[] segments, LogEnd end, long abortsKnownTo) throws IOException {
+        if (segments[0].baseOffset() == end.offset()) {
+            return new ProducerStates();
+        }
+        List<Long> offsets = offsets();
+        for (int i = offsets.size() - 1; i >= 0; i--) {
+            long offset = offsets.get(i);
+            if (offset <= end.offset() && offset > segments[0].baseOffset()) {
+                ProducerStates snapshot = read(offset);
+                // Batches before a snapshot are not read. A snapshot above abortsKnownTo would therefore miss aborted
+                // transactions, unless no producer uses transactions.
+                if (snapshot != null && (offset <= abortsKnownTo || !snapshot.hasTransactionalProducers())) {
+                    newestWithin = offset;
+                    replay(snapshot, segments, offset, end, abortsKnownTo);
+                    return snapshot;
+                }
+            }
+        }
+        ProducerStates fold = new ProducerStates();
+        replay(fold, segments, segments[0].baseOffset(), end, abortsKnownTo);
+        return fold;
+    }
+
+    private @Nullable ProducerStates read(long offset) throws IOException {
+        ByteBuffer bytes = LogFiles.read(disk, path(offset));
+        try {
+            return ProducerStates.fromSnapshot(bytes.array());
+        } catch (CorruptSnapshotException e) {
+            log.warn("Ignoring the damaged producer snapshot {}: {}", path(offset), e.getMessage());
+            disk.delete(path(offset));
+            return null;
+        }
+    }
+
+    private static void replay(ProducerStates into, Segment[] segments, long from, LogEnd end, long abortsKnownTo)
+            throws IOException {
+        for (int i = 0; i < segments.length; i++) {
+            Segment segment = segments[i];
+            boolean isBefore = i + 1 < segments.length && segments[i + 1].baseOffset() <= from;
+            int limit = segment == end.segment() ? end.position() : segment.sizeBytes();
+            if (isBefore || limit == 0 || from >= end.offset()) {
+                continue;
+            }
+            BatchScanner scanner = new BatchScanner(segment.file().pin());
+            try {
+                scanner.open(from <= segment.baseOffset() ? 0 : segment.floorByOffset(from), limit);
+                while (scanner.next()) {
+                    BatchView batch = scanner.batch();
+                    if (batch.baseOffset() >= from) {
+                        CompletedTransaction ended = into.append(batch.isControl() ? scanner.whole() : batch);
+                        if (ended != null && ended.isAborted() && ended.lastOffset() >= abortsKnownTo) {
+                            segment.transactions().add(AbortedTransaction.of(ended));
+                        }
+                    }
+                }
+                if (scanner.position() < limit) {
+                    throw new CorruptLogException(
+                            segment.toString(), scanner.position(), "expected a batch, but there is none");
+                }
+            } finally {
+                segment.file().unpin();
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.splashdam.broker.log.directory;
+
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.PartitionMetadata;
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.CheckpointFile;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
+ * before all other files.
+ *
+ * @param hasMisplacedKeys whether the internal topics may still have keys where a single node of format 1 stored them
+ */
+record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated, boolean hasMisplacedKeys) {
+    static final String FILE = "splashdam.properties";
+
+    /** Since format 2, a single node hashes group ids and transactional ids like Kafka (ADR 24). */
+    private static final int FORMAT = 2;
+
+    /** Clusters have always used Kafka's hash. Their format is unchanged, so that an update can be rolled back. */
+    private static final int CLUSTER_FORMAT = 1;
+
+    /** A file that Apache Kafka writes to each of its data directories. */
+    private static final String OF_KAFKA = "meta.properties";
+
+    /**
+     * Rejects a data directory of Apache Kafka, which could not start any more if it contained our files. Called before
+     * anything is written.
+     */
+    static void rejectKafkaDirectory(Disk disk) throws DirectoryUnusableException {
+        if (disk.exists(OF_KAFKA) && !disk.exists(FILE)) {
+            throw new DirectoryUnusableException("data=" + disk + " holds data of Apache Kafka (" + OF_KAFKA
+                    + "), which cannot be read here and has been left as it is: choose another directory");
+        }
+    }
+
+    /** Reads the file, or creates it if the directory is new. */
+    static DirectoryIdentity of(Disk disk, LogDirectoryConfig config, RandomGenerator random) throws IOException {
+        ByteBuffer bytes = LogFiles.read(disk, FILE);
+        if (bytes.hasRemaining()) {
+            DirectoryIdentity stored =
+                    read(disk, StandardCharsets.UTF_8.decode(bytes).toString(), config);
+            return config.isReplicated() && !stored.isReplicated
+                    ? stored.replicated().write(disk)
+                    : stored;
+        }
+        if (disk.exists(CheckpointFile.PATH)) {
+            throw new CorruptLogException(FILE, 0, "the directory contains data, but this file is missing");
+        }
+        String clusterId = config.clusterId();
+        if (clusterId == null) {
+            clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
+        }
+        return new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated(), false)
+                .write(disk);
+    }
+
+    private DirectoryIdentity replicated() {
+        return new DirectoryIdentity(clusterId, nodeId, journalId, true, hasMisplacedKeys);
+    }
+
+    DirectoryIdentity withMisplacedKeys(boolean isSet) {
+        return new DirectoryIdentity(clusterId, nodeId, journalId, isReplicated, isSet);
+    }
+
+    /** Replaces the file, and returns this object. */
+    DirectoryIdentity write(Disk disk) throws IOException {
+        LogFiles.replace(disk, FILE, ByteBuffer.wrap(text().getBytes(StandardCharsets.UTF_8)));
+        disk.forceDirectory("");
+        return this;
+    }
+
+    private String text() {
+        return "# Identifies the owner of this data directory. Do not edit.\n"
+                + "format.version=" + (isReplicated ? CLUSTER_FORMAT : FORMAT) + "\ncluster.id=" + clusterId
+                + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n"
+                + (isReplicated ? "replicated=true\n" : "") + (hasMisplacedKeys ? "misplaced.keys=true\n" : "");
+    }
+
+    private static DirectoryIdentity read(Disk disk, String text, LogDirectoryConfig config) throws IOException {
+        Properties properties = new Properties();
+        properties.load(new StringReader(text));
+        int format = (int) number(properties, "format.version");
+        if (format > FORMAT) {
+            throw new DirectoryUnusableException(
+                    "data=" + disk + " has format.version=" + format + ", and this version of Splashdam reads up to "
+                            + FORMAT + ": use the newer version that wrote it, or another directory");
+        }
+        int nodeId = (int) number(properties, "node.id");
+        if (nodeId != config.nodeId()) {
+            throw new DirectoryUnusableException("data=" + disk + " belongs to node.id=" + nodeId
+                    + ", but this is node.id=" + config.nodeId() + ": choose that node id, or another directory");
+        }
+        String clusterId = require(properties, "cluster.id");
+        String expected = config.clusterId();
+        if (expected != null && !expected.equals(clusterId)) {
+            throw new DirectoryUnusableException("data=" + disk + " belongs to cluster.id=" + clusterId
+                    + ", but this is cluster.id=" + expected + ": choose another directory");
+        }
+        boolean isReplicated = Boolean.parseBoolean(properties.getProperty("replicated"));
+        if (isReplicated && !config.isReplicated()) {
+            // A single node would not know the topics, and would delete a log when a topic of that name is created.
+            throw new DirectoryUnusableException("data=" + disk + " holds replicas of cluster.id=" + clusterId
+                    + ", which a single node cannot serve: choose another directory");
+        }
+        boolean hasMisplacedKeys = (format == 1 && !isReplicated) || properties.containsKey("misplaced.keys");
+        return new DirectoryIdentity(
+                clusterId, nodeId, number(properties, "journal.id"), isReplicated, hasMisplacedKeys);
+    }
+
+    private static long number(Properties properties, String key) throws CorruptLogException {
+        String value = require(properties, key);
+        try {
+            return Long.parseLong(value);
+        } catch (NumberFormatException e) {
+            throw new CorruptLogException(FILE, 0, "expected a number for " + key + ", but found " + value);
+        }
+    }
+
+    private static String require(Properties properties, String key) throws CorruptLogException {
+        @Nullable String value = properties.getProperty(key);
+        if (value == null) {
+            throw new CorruptLogException(FILE, 0, "expected the key " + key + ", but it is missing");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,416 @@
+package io.splashdam.broker.log.directory;
+
+import io.splashdam.broker.log.LeaderEpochs;
+import io.splashdam.broker.log.LogConfig;
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.LogServices;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.PartitionMetadata;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.log.cleaner.LogCleaner;
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.DirectoryInUseException;
+import io.splashdam.broker.log.disk.DirectoryUnusableException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.disk.OpenFiles;
+import io.splashdam.broker.log.journal.CheckpointEntry;
+import io.splashdam.broker.log.journal.Checkpointer;
+import io.splashdam.broker.log.journal.CleanerCheckpoint;
+import io.splashdam.broker.log.journal.DirectoryFailure;
+import io.splashdam.broker.log.journal.DurabilitySteps;
+import io.splashdam.broker.log.journal.Headroom;
+import io.splashdam.broker.log.journal.Journal;
+import io.splashdam.broker.log.journal.JournalFiles;
+import io.splashdam.broker.log.journal.WriteOutage;
+import io.splashdam.broker.log.recovery.Recovery;
+import io.splashdam.broker.log.recovery.RecoveryReport;
+import io.splashdam.broker.log.segment.LogEnd;
+import io.splashdam.broker.log.segment.Segment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages a data directory with its lock, journal, checkpoint and logs.
+ *
+ * <pre>
+ *   DIR/splashdam.properties
+ *   DIR/lock
+ *   DIR/checkpoint
+ *   DIR/journal/00.journal …
+ *   DIR/logs/topic-partition/00000000000000000000.{log,index,timeindex,snapshot}
+ *                            leader-epoch-checkpoint
+ *                            partition.metadata
+ * </pre>
+ *
+ * <p>Call {@link #open}, then {@link #recover}, and {@link #close} at the end, each from one thread at a time. Logs can
+ * be looked up from any thread.
+ */
+public final class LogDirectory implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(LogDirectory.class);
+
+    /** The file that a broker locks while it uses the directory. */
+    public static final String LOCK = "lock";
+
+    private final Disk disk;
+    private final DurabilitySteps durabilitySteps;
+    private final AutoCloseable lock;
+    private final DirectoryIdentity identity;
+    private final InstantSource clock;
+    private final DirectoryFailure failure = new DirectoryFailure();
+    private final Map<CheckpointEntry.Key, PartitionLog> logs = new ConcurrentHashMap<>();
+    private final Journal journal;
+    private final CleanerCheckpoint cleanerCheckpoint;
+    private final WriteOutage writeOutage;
+    private final Checkpointer checkpointer;
+    private final LogServices services;
+    private final LogCleaner cleaner;
+    private boolean isRecovered;
+    private boolean isClosed;
+    private boolean isClosedCleanly;
+
+    private LogDirectory(
+            Disk disk,
+            AutoCloseable lock,
+            DirectoryIdentity identity,
+            LogDirectoryConfig config,
+            InstantSource clock,
+            RandomGenerator random,
+            DurabilitySteps durabilitySteps) {
+        this.durabilitySteps = durabilitySteps;
+        this.disk = disk;
+        this.lock = lock;
+        this.identity = identity;
+        this.clock = clock;
+        this.journal = new Journal(disk, config, identity.journalId(), failure);
+        OpenFiles files = new OpenFiles(disk, config.maxOpenFiles());
+        this.cleanerCheckpoint = new CleanerCheckpoint(disk, logs::values);
+        this.writeOutage = new WriteOutage(disk, config.isReplicated() ? Headroom.of(disk, config) : null);
+        this.checkpointer =
+                new Checkpointer(files, journal, config, logs::values, durabilitySteps, cleanerCheckpoint, writeOutage);
+        this.services = new LogServices(files, clock, random, checkpointer, config.isReplicated());
+        this.cleaner = new LogCleaner(services, checkpointer, cleanerCheckpoint);
+    }
+
+    /**
+     * Locks the directory, and initializes it if it is new. {@link #recover} must be called before anything is read or
+     * written.
+     *
+     * @throws DirectoryInUseException if another broker uses the directory
+     * @throws DirectoryUnusableException if the directory cannot be written, has a newer format or belongs to another
+     *     node
+     */
+    public static LogDirectory open(Disk disk, LogDirectoryConfig config, InstantSource clock, RandomGenerator random)
+            throws IOException {
+        return open(disk, config, clock, random, DurabilitySteps.CORRECT);
+    }
+
+    static LogDirectory open(
+            Disk disk,
+            LogDirectoryConfig config,
+            InstantSource clock,
+            RandomGenerator random,
+            DurabilitySteps durabilitySteps)
+            throws IOException {
+        DirectoryIdentity.rejectKafkaDirectory(disk);
+        AutoCloseable lock = lock(disk);
+        try {
+            DirectoryIdentity identity = DirectoryIdentity.of(disk, config, random);
+            return new LogDirectory(disk, lock, identity, config, clock, random, durabilitySteps);
+        } catch (IOException | RuntimeException e) {
+            unlock(lock);
+            throw e;
+        }
+    }
+
+    private static AutoCloseable lock(Disk disk) throws IOException {
+        try {
+            disk.createDirectories("");
+            disk.createDirectories(LogFiles.LOGS);
+            disk.createDirectories(JournalFiles.DIRECTORY);
+            disk.forceDirectory("");
+            return disk.lock(LOCK);
+        } catch (DirectoryInUseException e) {
+            throw e;
+        } catch (IOException e) {
+            if (disk instanceof FileDisk files && !files.isWritable()) {
+                throw new DirectoryUnusableException("data=" + disk
+                        + " is not writable: grant this user write permission, or choose another directory");
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the cluster id that is stored in the directory. */
+    public String clusterId() {
+        return identity.clusterId();
+    }
+
+    /** Returns the node id that is stored in the directory. */
+    public int nodeId() {
+        return identity.nodeId();
+    }
+
+    /** Returns whether the internal topics could have keys in the wrong partitions when the directory was opened (ADR 24). */
+    public boolean hadMisplacedKeys() {
+        return identity.hasMisplacedKeys();
+    }
+
+    /** Stores whether keys still have to be moved. Versions that only read format 1 refuse the directory afterwards. */
+    public void storeMisplacedKeys(boolean areLeft) throws IOException {
+        identity.withMisplacedKeys(areLeft).write(disk);
+    }
+
+    /** Returns the file system of the directory. */
+    public Disk disk() {
+        return disk;
+    }
+
+    /**
+     * Opens all logs and restores every acknowledged record: replays the journal, truncates torn batches, rebuilds
+     * indexes, and writes a checkpoint. Called once, before anything else.
+     *
+     * @param expected the partitions that this node hosts; a partition without a directory gets an empty log
+     * @param isDeleted whether a topic id belongs to a deleted topic
+     * @throws CorruptLogException if durable data is damaged; the message contains the file and position
+     */
+    public RecoveryReport recover(Map<TopicIdPartition, LogConfig> expected, Predicate<UUID> isDeleted)
+            throws IOException {
+        if (isRecovered) {
+            throw new IllegalStateException("Expected one recovery of " + disk + ", but it has been recovered");
+        }
+        Recovery recovery = new Recovery(services, durabilitySteps, identity.journalId(), clock.millis(), isDeleted);
+        RecoveryReport report = recovery.run(expected);
+        for (PartitionLog recovered : recovery.logs()) {
+            logs.put(CheckpointEntry.Key.of(recovered.id()), recovered);
+        }
+        cleanerCheckpoint.load();
+        checkpointer.start(recovery.checkpoint(), recovery.generation());
+        journal.start(recovery.sequence(), recovery.generation(), checkpointer::checkpoint);
+        isRecovered = true;
+        for (String stray : report.strayDirectories()) {
+            log.warn(
+                    "The directory {} belongs to no known topic. It is ignored; delete it if you don't need its data.",
+                    LogFiles.LOGS + '/' + stray);
+        }
+        return report;
+    }
+
+    /** Creates an empty log. Returns when its directory is on the disk. */
+    public synchronized PartitionLog create(TopicIdPartition id, LogConfig config) throws IOException {
+        requireRecovered();
+        CheckpointEntry.Key key = CheckpointEntry.Key.of(id);
+        if (logs.containsKey(key)) {
+            throw new IllegalStateException("Expected " + id + " to be new, but there is a log of it");
+        }
+        cleanerCheckpoint.remove(id);
+        PartitionMetadata.requireOwned(disk, services.directoryOf(id), id, deleted -> true);
+        Segment first =
+                Segment.empty(services.files(), services.directoryOf(id), 0, clock.millis(), services.jitterMs(config));
+        PartitionLog created = new PartitionLog(
+                id, config, services, new Segment[] {first}, new LogEnd(0, first, 0), 0, LeaderEpochs.NONE, 0);
+        checkpointer.created(created);
+        logs.put(key, created);
+        return created;
+    }
+
+    private void requireRecovered() {
+        if (!isRecovered) {
+            throw new IllegalStateException("Expected " + disk + " to be recovered before it is used");
+        }
+    }
+
+    /**
+     * Deletes a log and its files. The deletion must be in the metadata before, because the journal may still contain
+     * batches of the log.
+     */
+    public synchronized void delete(PartitionLog deleted) throws IOException {
+        String[] away = new String[1];
+        checkpointer.delete(deleted, () -> {
+            logs.remove(CheckpointEntry.Key.of(deleted.id()), deleted);
+            deleted.closeFiles();
+            away[0] = PartitionMetadata.renameDeleted(
+                    disk, deleted.directory(), deleted.id().topicId());
+        });
+        cleanerCheckpoint.remove(deleted.id());
+        // Deleted outside the checkpointer's lock, because deleting large files can take long.
+        disk.deleteTree(away[0]);
+    }
+
+    /**
+     * Removes logs from the checkpoint and the journal, in preparation for {@link #delete}. Required if their topics
+     * still exist: the replicas may be assigned to this node again, and recovery must not continue the old logs then.
+     */
+    public synchronized void forget(Collection<PartitionLog> moved) throws IOException {
+        for (PartitionLog each : moved) {
+            checkpointer.delete(each, () -> logs.remove(CheckpointEntry.Key.of(each.id()), each));
+        }
+        checkpointer.checkpointAll();
+    }
+
+    /** Returns the log of a partition, or null if there is none. */
+    public @Nullable PartitionLog log(UUID topicId, int partition) {
+        return logs.get(new CheckpointEntry.Key(topicId, partition));
+    }
+
+    /** Returns all logs. */
+    public Collection<PartitionLog> logs() {
+        return logs.values();
+    }
+
+    /** Returns the journal. */
+    public Journal journal() {
+        return journal;
+    }
+
+    /**
+     * Writes a checkpoint with the current log start offsets, so that records below them do not return after a crash.
+     * Blocks for several forces, so it must not be called on an event loop.
+     *
+     * @return the logs for which this was not possible, because the disk is full or has failed
+     */
+    public Set<PartitionLog> persistStartOffsets(Collection<PartitionLog> shortened) throws IOException {
+        if (isFailed()) {
+            throw new IOException(
+                    "The data directory has failed and rejects writes until a restart: " + failureReason());
+        }
+        Map<PartitionLog, Long> wanted = new LinkedHashMap<>();
+        shortened.forEach(each -> wanted.put(each, each.startOffset()));
+        checkpointer.checkpointStarts(wanted.keySet());
+        Set<PartitionLog> behind = new HashSet<>();
+        wanted.forEach((each, start) -> {
+            if (!each.isDeleted() && checkpointer.checkpointedStart(each) < start) {
+                behind.add(each);
+            }
+        });
+        return behind;
+    }
+
+    /**
+     * Begins a snapshot of all logs for a backup; close it soon, because it keeps old segments from being deleted.
+     *
+     * @throws IOException when the directory is not on a file system
+     */
+    public DirectorySnapshot snapshot() throws IOException {
+        Path root = disk.root();
+        if (root == null) {
+            throw new IOException("data that is only in memory cannot be backed up");
+        }
+        return new DirectorySnapshot(disk, root, journal, checkpointer, logs.values());
+    }
+
+    /** Returns the checkpointer. */
+    public Checkpointer checkpointer() {
+        return checkpointer;
+    }
+
+    /** Returns the log cleaner. */
+    public LogCleaner cleaner() {
+        return cleaner;
+    }
+
+    /** Returns the number of segment files that are open. */
+    public int openFileCount() {
+        return services.files().count();
+    }
+
+    /** Returns how many segment files may be open at the same time. */
+    public int maxOpenFiles() {
+        return services.files().maxOpenFiles();
+    }
+
+    /** Returns how many segment files have been forced and closed because the limit of open files was reached. */
+    public long forcedCloses() {
+        return services.files().forcedCloses();
+    }
+
+    /** Returns the state of writes that fail for a reason that can pass, such as a full disk. */
+    public WriteOutage writeOutage() {
+        return writeOutage;
+    }
+
+    /**
+     * Returns whether the directory has failed. It then rejects writes until a restart; acknowledged records remain
+     * readable.
+     */
+    public boolean isFailed() {
+        return failure.reason() != null;
+    }
+
+    /**
+     * Returns whether this process can create files in the directory. This is not the case after the file system has
+     * been remounted read-only, for example.
+     */
+    public boolean isWritable() {
+        return !(disk instanceof FileDisk files) || files.exists(LOCK) && files.isWritable();
+    }
+
+    /** Returns why the directory has failed, or null if it has not. */
+    public @Nullable Throwable failure() {
+        return failure.reason();
+    }
+
+    /** Returns why the directory has failed, in words for messages. */
+    public String failureReason() {
+        return DirectoryFailure.describe(failure.reason());
+    }
+
+    /** Marks the directory as failed. Only the first cause is kept. */
+    public void fail(Throwable cause) {
+        failure.set(cause);
+    }
+
+    /**
+     * Closes the directory after a clean shutdown: forces everything to the disk, so that the next start has nothing to
+     * recover. Writes nothing if the directory has failed.
+     */
+    @Override
+    public synchronized void close() throws IOException {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        try {
+            if (isRecovered && !isFailed()) {
+                checkpointer.close();
+                isClosedCleanly = logs.values().stream().allMatch(each -> each.checkpointOffset() == each.endOffset());
+            }
+        } finally {
+            for (PartitionLog each : logs.values()) {
+                each.closeFiles();
+            }
+            journal.close();
+            unlock(lock);
+            services.files().disk().close();
+        }
+    }
+
+    /** Returns whether {@link #close} has forced all records to the disk. */
+    public synchronized boolean isClosedCleanly() {
+        return isClosedCleanly;
+    }
+
+    private static void unlock(AutoCloseable lock) throws IOException {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IOException("Could not release the lock of the data directory", e);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.splashdam.broker.log.disk;
+
+import java.io.IOException;
+
+/**
+ * Thrown if a file contains something else than was durably written. The message contains the file and the position.
+ * Such damage is never skipped silently.
+ */
+public final class CorruptLogException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final String file;
+    private final long position;
+
+    /** Creates an exception for the damage at a byte position of a file. */
+    public CorruptLogException(String file, long position, String what) {
+        super("Damage in " + file + " at position " + position + ": " + what);
+        this.file = file;
+        this.position = position;
+    }
+
+    /** Returns the path of the file within the data directory. */
+    public String file() {
+        return file;
+    }
+
+    /** Returns the position of the damage in the file. */
+    public long position() {
+        return position;
+    }
+}

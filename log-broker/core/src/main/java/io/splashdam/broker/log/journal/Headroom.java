@@ -1,0 +1,48 @@
+package io.splashdam.broker.log.journal;
+
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.disk.Disk;
+import java.io.IOException;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps records from using the last free space on a node of a cluster. A node stops if it cannot write its metadata log, and
+ * the disks of replicas fill up together. No controller would then be left to delete a topic.
+ *
+ * <p>Synchronized, because the append thread writes records, and the checkpointer tests whether there is space again.
+ */
+public final class Headroom {
+    /** The metadata log of an idle cluster grows by this much in about a day. */
+    private static final long METADATA_BYTES = 16 << 20;
+
+    /** The file system is asked again after this many bytes. */
+    private static final long MAX_CREDIT_BYTES = 4 << 20;
+
+    /** Even a small write may need a new block. */
+    private static final int BLOCK_BYTES = 4096;
+
+    private final LongSupplier usableBytes;
+    private final long keptBytes;
+    private long creditBytes;
+
+    Headroom(LongSupplier usableBytes, long keptBytes) {
+        this.usableBytes = usableBytes;
+        this.keptBytes = keptBytes;
+    }
+
+    /** Returns the headroom of a node of a cluster. It includes a journal file, because these are created on demand. */
+    public static Headroom of(Disk disk, LogDirectoryConfig config) {
+        return new Headroom(disk::usableBytes, METADATA_BYTES + config.journalFileBytes());
+    }
+
+    /** Accounts for a write, or throws if it would leave too little space. */
+    synchronized void take(long bytes) throws IOException {
+        creditBytes -= bytes + BLOCK_BYTES;
+        if (creditBytes < 0) {
+            creditBytes = Math.min(MAX_CREDIT_BYTES, usableBytes.getAsLong() - keptBytes - bytes);
+        }
+        if (creditBytes < 0) {
+            throw new IOException("No space left, except " + (keptBytes >> 20) + " MiB for the cluster's metadata");
+        }
+    }
+}

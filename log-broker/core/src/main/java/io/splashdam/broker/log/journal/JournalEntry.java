@@ -1,0 +1,203 @@
+package io.splashdam.broker.log.journal;
+
+import io.splashdam.broker.log.WrittenBatches;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Represents an entry of the journal, as read by recovery.
+ *
+ * <pre>
+ *  0      4       8    12    16        20          28          36        44      52
+ *  magic  length  crc  file  position  journal id  generation  sequence  forced  parts  part … part  inline bytes
+ *                      └──────────────────── covered by the checksum ────────────────────┘
+ * </pre>
+ *
+ * <p>Each part contains a digest of its batches, so the checksum covers them too, whether they are inline or only in
+ * the segment.
+ *
+ * <p>The file, position and journal id state where the entry was written. They exclude bytes that only look like an
+ * entry, for example a copy of a journal inside a record. The generation increases with each recovery and excludes
+ * older entries that recovery has discarded. Such an entry may be intact itself but refer to batches that were lost.
+ *
+ * @param sequence the sequence number of the entry
+ * @param forced the highest sequence number known to be on the disk when the entry was written
+ * @param bytes the size of the entry
+ * @param parts the batches in the entry, grouped by log
+ * @param content the whole entry
+ */
+public record JournalEntry(long sequence, long forced, int bytes, List<Part> parts, ByteBuffer content) {
+    /** The ASCII characters "SDJE". */
+    static final int MAGIC = 0x53444a45;
+
+    static final int LENGTH_AT = 4;
+    static final int CRC_AT = 8;
+    static final int COVERED_AT = 12;
+    static final int SEQUENCE_AT = 36;
+    private static final int PARTS_AT = 52;
+    static final int HEADER_BYTES = 56;
+    static final int PART_BYTES = 16 + 4 + 4 + 8 + 4 + 8 + 8 + 4 + 4;
+
+    /**
+     * Describes consecutive batches of one log.
+     *
+     * @param inlineAt the position of the batches in the entry, or -1 if they are only in the segment
+     * @param segmentBase the base offset of the segment that contains the batches
+     * @param position the position of the batches in that segment
+     * @param digest the {@link BatchDigest} of the batches
+     */
+    public record Part(
+            UUID topicId,
+            int partition,
+            int inlineAt,
+            long segmentBase,
+            int position,
+            long baseOffset,
+            long nextOffset,
+            int bytes,
+            int digest) {
+        /** Returns whether the entry contains the batches instead of a reference to them. */
+        public boolean isInline() {
+            return inlineAt >= 0;
+        }
+
+        /** Returns the key of the log to which the batches belong. */
+        public CheckpointEntry.Key key() {
+            return new CheckpointEntry.Key(topicId, partition);
+        }
+    }
+
+    /** Identifies the place where an entry begins. */
+    public record EntryPosition(int file, int position) {}
+
+    /** Identifies the journal and the number of recoveries before an entry was written. */
+    public record Origin(long journalId, long generation) {}
+
+    static void encodeHeader(
+            ByteBuffer into, int bytes, EntryPosition place, Origin origin, long sequence, long forced, int parts) {
+        into.putInt(MAGIC)
+                .putInt(bytes)
+                .putInt(0)
+                .putInt(place.file())
+                .putInt(place.position())
+                .putLong(origin.journalId())
+                .putLong(origin.generation())
+                .putLong(sequence)
+                .putLong(forced)
+                .putInt(parts);
+    }
+
+    static void encodePart(ByteBuffer into, WrittenBatches part, boolean isReference, int digest) {
+        UUID topicId = part.log().id().topicId();
+        into.putLong(topicId.getMostSignificantBits())
+                .putLong(topicId.getLeastSignificantBits())
+                .putInt(part.log().id().partition())
+                .putInt(isReference ? 1 : 0)
+                .putLong(part.segment().baseOffset())
+                .putInt(part.position())
+                .putLong(part.baseOffset())
+                .putLong(part.nextOffset())
+                .putInt(part.bytes())
+                .putInt(digest);
+    }
+
+    /** Returns the batches of an inline part. */
+    public ByteBuffer bytesOf(Part part) {
+        return content.duplicate().position(part.inlineAt()).limit(part.inlineAt() + part.bytes());
+    }
+
+    /** Returns whether an entry may begin at {@code at}. If so, its checksum must still be verified. */
+    static boolean isPlausible(ByteBuffer journal, int at) {
+        if (journal.limit() - at < HEADER_BYTES || journal.getInt(at) != MAGIC) {
+            return false;
+        }
+        int bytes = journal.getInt(at + LENGTH_AT);
+        return bytes >= HEADER_BYTES && bytes <= journal.limit() - at;
+    }
+
+    static long sequenceAt(ByteBuffer journal, int at) {
+        return journal.getLong(at + SEQUENCE_AT);
+    }
+
+    /**
+     * Decodes the entry at {@code at}. Returns null if it is damaged or was written by another origin or at another
+     * place.
+     */
+    static @Nullable JournalEntry decode(ByteBuffer journal, int at, EntryPosition place, Origin origin) {
+        if (!isPlausible(journal, at)) {
+            return null;
+        }
+        int bytes = journal.getInt(at + LENGTH_AT);
+        ByteBuffer content = journal.duplicate().position(at).limit(at + bytes).slice();
+        if (!isHeaderValid(content)) {
+            return null;
+        }
+        content.position(COVERED_AT);
+        if (!new EntryPosition(content.getInt(), content.getInt()).equals(place)
+                || !new Origin(content.getLong(), content.getLong()).equals(origin)) {
+            return null;
+        }
+        long sequence = content.getLong();
+        long forced = content.getLong();
+        int count = content.getInt();
+        var entry = new JournalEntry(sequence, forced, bytes, decodeParts(content, count), content);
+        return entry.isInlineValid() ? entry : null;
+    }
+
+    /** Returns whether the checksum of the header and the parts is correct. */
+    private static boolean isHeaderValid(ByteBuffer content) {
+        long end = HEADER_BYTES + (long) content.getInt(PARTS_AT) * PART_BYTES;
+        if (end < HEADER_BYTES || end > content.limit()) {
+            return false;
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(content.duplicate().limit((int) end).position(COVERED_AT));
+        return (int) crc.getValue() == content.getInt(CRC_AT);
+    }
+
+    private boolean isInlineValid() {
+        BatchDigest digest = new BatchDigest();
+        int end = HEADER_BYTES + parts.size() * PART_BYTES;
+        for (Part part : parts) {
+            if (part.isInline()) {
+                end += part.bytes();
+                if (end > bytes || !digest.reset().addIfValid(bytesOf(part)) || digest.value() != part.digest()) {
+                    return false;
+                }
+            }
+        }
+        return end == bytes;
+    }
+
+    private static List<Part> decodeParts(ByteBuffer content, int count) {
+        List<Part> parts = new ArrayList<>(count);
+        int inlineAt = HEADER_BYTES + count * PART_BYTES;
+        for (int i = 0; i < count; i++) {
+            UUID topicId = new UUID(content.getLong(), content.getLong());
+            int partition = content.getInt();
+            boolean isInline = content.getInt() == 0;
+            long segmentBase = content.getLong();
+            int position = content.getInt();
+            long baseOffset = content.getLong();
+            long nextOffset = content.getLong();
+            int bytes = content.getInt();
+            int digest = content.getInt();
+            parts.add(new Part(
+                    topicId,
+                    partition,
+                    isInline ? inlineAt : -1,
+                    segmentBase,
+                    position,
+                    baseOffset,
+                    nextOffset,
+                    bytes,
+                    digest));
+            inlineAt += isInline ? bytes : 0;
+        }
+        return parts;
+    }
+}

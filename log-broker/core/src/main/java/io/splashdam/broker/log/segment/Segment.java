@@ -1,0 +1,518 @@
+package io.splashdam.broker.log.segment;
+
+import io.splashdam.broker.log.disk.CorruptLogException;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.disk.OpenFiles;
+import io.splashdam.broker.log.disk.PooledFile;
+import io.splashdam.broker.record.BatchView;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Represents a segment of a log: one file with consecutive batches, and its indexes.
+ *
+ * <p>The append thread writes to the active segment; any thread may read. The indexes are kept in memory while the
+ * segment is in use. Index files that do not match the log file are rebuilt from it.
+ */
+public final class Segment {
+    /** The greatest timestamp of a segment whose records have no timestamps. */
+    public static final long NO_TIMESTAMP = -1;
+
+    private static final Logger log = LoggerFactory.getLogger(Segment.class);
+    private static final int INDEX_LAG_ENTRIES = 64;
+    private static final int REBUILT_INTERVAL_BYTES = 4096;
+
+    private final Disk disk;
+    private final long baseOffset;
+    private final String stem;
+    private final PooledFile file;
+    private final TransactionIndex transactions;
+    private volatile int sizeBytes;
+
+    // Owned by the append thread until the segment is rolled.
+    private boolean hasFailedAppend;
+    private int bytesSinceIndexEntry;
+    // Also read by the cleaner.
+    private volatile long firstTimestampMs = NO_TIMESTAMP;
+    private long createdMs;
+    private long jitterMs;
+
+    private volatile boolean isRolled;
+    private volatile @Nullable Indexes indexes;
+
+    // Guarded by this: indexes are loaded, written and dropped rarely.
+    private int offsetEntriesInFile;
+    private int timeEntriesInFile;
+    private boolean isReplaced;
+
+    /** The indexes in memory. They are sparse, but the greatest timestamp is exact. */
+    private static final class Indexes {
+        OffsetIndex offsets = new OffsetIndex();
+        TimeIndex times = new TimeIndex();
+        volatile long maxTimestampMs = NO_TIMESTAMP;
+        volatile long maxTimestampOffset = -1;
+    }
+
+    private Segment(OpenFiles files, String directory, long baseOffset, int sizeBytes, boolean isNew) {
+        this.disk = files.disk();
+        this.baseOffset = baseOffset;
+        this.stem = directory + '/' + LogFiles.name(baseOffset);
+        this.transactions = isNew ? TransactionIndex.empty(disk, stem) : TransactionIndex.existing(disk, stem);
+        this.file = new PooledFile(files, stem + LogFiles.LOG, this::dropIndexes);
+        this.sizeBytes = sizeBytes;
+    }
+
+    /** Creates an empty segment, to which batches can be appended. */
+    public static Segment empty(OpenFiles files, String directory, long baseOffset, long nowMs, long jitterMs) {
+        Segment segment = new Segment(files, directory, baseOffset, 0, true);
+        segment.indexes = new Indexes();
+        segment.createdMs = nowMs;
+        segment.jitterMs = jitterMs;
+        return segment;
+    }
+
+    /** Creates a segment whose file exists. Its indexes are loaded when they are needed. */
+    public static Segment existing(
+            OpenFiles files,
+            String directory,
+            long baseOffset,
+            int sizeBytes,
+            boolean isRolled,
+            long nowMs,
+            long jitterMs) {
+        Segment segment = new Segment(files, directory, baseOffset, sizeBytes, false);
+        segment.isRolled = isRolled;
+        segment.createdMs = nowMs;
+        segment.jitterMs = jitterMs;
+        return segment;
+    }
+
+    /**
+     * Creates a segment for the output of the cleaner. It later replaces the segments that are being cleaned and takes
+     * the name of the first. Until then no reader sees it.
+     *
+     * @param createdMs the creation time of the last segment that is being cleaned
+     */
+    public static Segment cleaned(OpenFiles files, String directory, long baseOffset, long createdMs) {
+        Segment segment = empty(files, directory, baseOffset, createdMs, 0);
+        segment.isRolled = true;
+        return segment;
+    }
+
+    /** Returns the base offset, which is also the name of the segment's files. */
+    public long baseOffset() {
+        return baseOffset;
+    }
+
+    /** Returns the size of the segment's batches. */
+    public int sizeBytes() {
+        return sizeBytes;
+    }
+
+    /** Returns the file that contains the batches. */
+    public PooledFile file() {
+        return file;
+    }
+
+    /** Returns the index of the transactions whose abort markers are in this segment. */
+    public TransactionIndex transactions() {
+        return transactions;
+    }
+
+    /** Returns the path of the segment's files without the extension. */
+    public String stem() {
+        return stem;
+    }
+
+    boolean isRolled() {
+        return isRolled;
+    }
+
+    /** Sets whether the segment is rolled. Used by recovery, which determines the active segment last. */
+    public void setRolled(boolean rolled) {
+        isRolled = rolled;
+    }
+
+    /** Returns the time at which the segment was created or opened. */
+    public long createdMs() {
+        return createdMs;
+    }
+
+    // ---------------------------------------------------------------- append thread
+
+    /** Appends batches. If this fails, truncates the file to its previous size. */
+    public void append(ByteBuffer[] batches, int count, int bytes) throws IOException {
+        // The indexes must be loaded first, because loading them reads the whole file.
+        indexes();
+        removeFailedAppend();
+        try {
+            file.write(sizeBytes, batches, count);
+        } catch (IOException e) {
+            undoFailedAppend(e);
+            throw e;
+        }
+        sizeBytes += bytes;
+    }
+
+    private void undoFailedAppend(IOException cause) {
+        hasFailedAppend = true;
+        try {
+            removeFailedAppend();
+        } catch (IOException e) {
+            // Appends keep failing until the truncation succeeds.
+            cause.addSuppressed(e);
+        }
+    }
+
+    /** Removes the remains of a failed append. After a restart a file with a partial batch could not be read. */
+    private void removeFailedAppend() throws IOException {
+        if (hasFailedAppend) {
+            file.truncate(sizeBytes);
+            hasFailedAppend = false;
+        }
+    }
+
+    /** Updates the indexes for an appended batch whose first byte is at {@code position}. */
+    public void index(BatchView batch, int position, int intervalBytes) throws IOException {
+        Indexes known = indexes();
+        long timestampMs = batch.maxTimestamp();
+        if (position == 0) {
+            firstTimestampMs = timestampMs;
+        }
+        if (bytesSinceIndexEntry > intervalBytes) {
+            known.times.add(known.maxTimestampMs, relative(known.maxTimestampOffset));
+            known.offsets.add(relative(batch.lastOffset()), position);
+            bytesSinceIndexEntry = 0;
+        }
+        if (timestampMs > known.maxTimestampMs && batch.count() > 0) {
+            known.maxTimestampOffset = batch.lastOffset();
+            known.maxTimestampMs = timestampMs;
+        }
+        bytesSinceIndexEntry += batch.sizeBytes();
+    }
+
+    /** Updates the size and the indexes after the cleaner has appended a batch to the file. */
+    public void indexCleaned(BatchView batch, int intervalBytes) throws IOException {
+        index(batch, sizeBytes, intervalBytes);
+        sizeBytes += batch.sizeBytes();
+    }
+
+    /** Completes the time index after the cleaner has written the last batch. */
+    public void finishCleaned() throws IOException {
+        Indexes known = indexes();
+        if (known.maxTimestampMs >= 0) {
+            known.times.add(known.maxTimestampMs, relative(known.maxTimestampOffset));
+        }
+    }
+
+    private int relative(long offset) {
+        return (int) (offset - baseOffset);
+    }
+
+    /**
+     * Returns whether the segment must be rolled before {@code bytes} with records up to {@code lastOffset} are
+     * appended.
+     *
+     * @param timestampMs the greatest timestamp of these records
+     */
+    public boolean isFullFor(int bytes, long lastOffset, long timestampMs, long nowMs, SegmentLimits limits)
+            throws IOException {
+        if (sizeBytes == 0) {
+            return false;
+        }
+        Indexes known = indexes();
+        return (long) sizeBytes + bytes > limits.segmentBytes()
+                || lastOffset - baseOffset > Integer.MAX_VALUE
+                || isOld(timestampMs, nowMs, limits)
+                || (long) known.offsets.count() * OffsetIndex.ENTRY_BYTES + OffsetIndex.ENTRY_BYTES
+                        > limits.segmentIndexBytes()
+                || (long) known.times.count() * TimeIndex.ENTRY_BYTES + TimeIndex.ENTRY_BYTES
+                        > limits.segmentIndexBytes();
+    }
+
+    /**
+     * Returns whether the segment has reached {@code segment.ms}. The age is based on record timestamps, if there are
+     * any. Old records that are written today then fill segments as they did originally (KIP-33).
+     */
+    private boolean isOld(long timestampMs, long nowMs, SegmentLimits limits) throws IOException {
+        long first = firstTimestampMs();
+        long ageMs = first >= 0 ? timestampMs - first : nowMs - createdMs;
+        return ageMs > limits.segmentMs() - Math.min(jitterMs, limits.segmentMs());
+    }
+
+    /** Returns the timestamp of the first batch, or {@link #NO_TIMESTAMP} if it has none. */
+    public long firstTimestampMs() throws IOException {
+        if (firstTimestampMs == NO_TIMESTAMP && sizeBytes > 0) {
+            BatchScanner scanner = new BatchScanner(file.pin(), BatchView.HEADER_BYTES);
+            try {
+                firstTimestampMs =
+                        scanner.open(0, sizeBytes).next() ? scanner.batch().maxTimestamp() : NO_TIMESTAMP;
+            } finally {
+                file.unpin();
+            }
+        }
+        return firstTimestampMs;
+    }
+
+    /** Makes the segment read-only. */
+    public void roll() throws IOException {
+        removeFailedAppend();
+        Indexes known = indexes();
+        known.times.add(known.maxTimestampMs, relative(known.maxTimestampOffset));
+        isRolled = true;
+    }
+
+    /** Removes the batches from {@code position} on. The segment accepts appends afterwards. */
+    public void truncate(int position) throws IOException {
+        file.truncate(position);
+        disk.delete(stem + LogFiles.INDEX);
+        disk.delete(stem + LogFiles.TIME_INDEX);
+        synchronized (this) {
+            sizeBytes = position;
+            hasFailedAppend = false;
+            isRolled = false;
+            indexes = null;
+            offsetEntriesInFile = 0;
+            timeEntriesInFile = 0;
+            firstTimestampMs = NO_TIMESTAMP;
+        }
+    }
+
+    // ---------------------------------------------------------------- any thread
+
+    /** Returns the largest timestamp in the segment. Loads the indexes if necessary. */
+    public long maxTimestampMs() throws IOException {
+        return indexes().maxTimestampMs;
+    }
+
+    /** Returns the offset of the last record in the first batch that has the greatest timestamp. */
+    long maxTimestampOffset() throws IOException {
+        return indexes().maxTimestampOffset;
+    }
+
+    /** Returns the position of a batch at or before the one that contains {@code offset}. */
+    public int floorByOffset(long offset) throws IOException {
+        return indexes().offsets.floorByOffset((int) Math.min(offset - baseOffset, Integer.MAX_VALUE));
+    }
+
+    /** Returns the position of a batch that begins at or before {@code position}. */
+    int floorByPosition(int position) throws IOException {
+        return indexes().offsets.floorByPosition(position);
+    }
+
+    /**
+     * Returns the position where a search for the first record with a timestamp of at least {@code timestampMs} must
+     * begin.
+     */
+    int floorByTime(long timestampMs) throws IOException {
+        Indexes known = indexes();
+        return known.offsets.floorByOffset(known.times.floor(timestampMs));
+    }
+
+    private Indexes indexes() throws IOException {
+        Indexes known = indexes;
+        return known == null ? load() : known;
+    }
+
+    private synchronized Indexes load() throws IOException {
+        if (indexes == null) {
+            Indexes loaded = fromFiles();
+            int from = 0;
+            if (loaded == null) {
+                loaded = new Indexes();
+                offsetEntriesInFile = 0;
+                timeEntriesInFile = 0;
+            } else {
+                from = loaded.offsets.count() == 0 ? 0 : loaded.offsets.position(loaded.offsets.count() - 1);
+            }
+            scanInto(loaded, from);
+            indexes = loaded;
+        }
+        return indexes;
+    }
+
+    /** Deletes the indexes in memory and on the disk, and rebuilds them from the log file. */
+    synchronized void rebuildIndexes(String reason) throws IOException {
+        log.warn("Rebuilding the indexes of {}: {}", file.path(), reason);
+        if (!isReplaced) {
+            disk.delete(stem + LogFiles.INDEX);
+            disk.delete(stem + LogFiles.TIME_INDEX);
+        }
+        indexes = null;
+        load();
+    }
+
+    private @Nullable Indexes fromFiles() throws IOException {
+        if (sizeBytes == 0 || isReplaced || !disk.exists(stem + LogFiles.INDEX)) {
+            return null;
+        }
+        OffsetIndex offsets = OffsetIndex.decode(LogFiles.read(disk, stem + LogFiles.INDEX), Integer.MAX_VALUE);
+        TimeIndex times = TimeIndex.decode(LogFiles.read(disk, stem + LogFiles.TIME_INDEX));
+        if (offsets == null || times == null) {
+            log.warn("Rebuilding the indexes of {}: their entries are not in ascending order", file.path());
+            return null;
+        }
+        Indexes loaded = new Indexes();
+        loaded.offsets = offsets.upTo(sizeBytes);
+        offsetEntriesInFile = loaded.offsets.count();
+        int last = loaded.offsets.count() - 1;
+        if (last >= 0 && !isBatchAt(loaded.offsets.position(last), baseOffset + loaded.offsets.relativeOffset(last))) {
+            log.warn("Rebuilding the indexes of {}: the last entry does not point to a batch", file.path());
+            return null;
+        }
+        // Time index entries after the last offset index entry are dropped, because the scan of the log file adds them
+        // again.
+        loaded.times = last < 0 ? new TimeIndex() : times.upTo(loaded.offsets.relativeOffset(last));
+        timeEntriesInFile = loaded.times.count();
+        if (loaded.times.count() > 0) {
+            loaded.maxTimestampMs = loaded.times.timestampMs(loaded.times.count() - 1);
+            loaded.maxTimestampOffset = baseOffset + loaded.times.relativeOffset(loaded.times.count() - 1);
+        }
+        return loaded;
+    }
+
+    private boolean isBatchAt(int position, long lastOffset) throws IOException {
+        BatchScanner scanner = new BatchScanner(file.pin(), BatchView.HEADER_BYTES);
+        try {
+            return scanner.open(position, sizeBytes).next() && scanner.batch().lastOffset() == lastOffset;
+        } finally {
+            file.unpin();
+        }
+    }
+
+    private void scanInto(Indexes loaded, int from) throws IOException {
+        if (sizeBytes == 0) {
+            return;
+        }
+        BatchScanner scanner = new BatchScanner(file.pin());
+        try {
+            scanner.open(from, sizeBytes);
+            int since = 0;
+            while (scanner.next()) {
+                BatchView batch = scanner.batch();
+                boolean isKnown = loaded.offsets.count() > 0 && scanner.position() == from;
+                if (since > REBUILT_INTERVAL_BYTES && !isKnown) {
+                    loaded.times.add(loaded.maxTimestampMs, relative(loaded.maxTimestampOffset));
+                    loaded.offsets.add(relative(batch.lastOffset()), (int) scanner.position());
+                    since = 0;
+                }
+                if (batch.maxTimestamp() > loaded.maxTimestampMs && batch.count() > 0) {
+                    loaded.maxTimestampOffset = batch.lastOffset();
+                    loaded.maxTimestampMs = batch.maxTimestamp();
+                }
+                since += batch.sizeBytes();
+            }
+            if (scanner.position() < sizeBytes) {
+                throw new CorruptLogException(file.path(), scanner.position(), "expected a batch, but there is none");
+            }
+            bytesSinceIndexEntry = since;
+        } finally {
+            file.unpin();
+        }
+        if (isRolled) {
+            loaded.times.add(loaded.maxTimestampMs, relative(loaded.maxTimestampOffset));
+        }
+    }
+
+    /**
+     * Writes new index entries to the index files. For a rolled segment all of them are written and forced. For the
+     * active segment they are written only when many have accumulated, unless {@code all} is set.
+     */
+    public synchronized void writeIndexes(boolean all) throws IOException {
+        Indexes known = indexes;
+        if (known == null || sizeBytes == 0 || isReplaced) {
+            return;
+        }
+        int offsetEntries = known.offsets.count();
+        int timeEntries = known.times.count();
+        boolean isForced = isRolled;
+        boolean isMissing = offsetEntries > offsetEntriesInFile || timeEntries > timeEntriesInFile;
+        if (!isMissing || !all && !isRolled && offsetEntries - offsetEntriesInFile < INDEX_LAG_ENTRIES) {
+            return;
+        }
+        LogFiles.writeAt(
+                disk,
+                stem + LogFiles.TIME_INDEX,
+                (long) timeEntriesInFile * TimeIndex.ENTRY_BYTES,
+                known.times.encode(timeEntriesInFile, timeEntries),
+                isForced);
+        LogFiles.writeAt(
+                disk,
+                stem + LogFiles.INDEX,
+                (long) offsetEntriesInFile * OffsetIndex.ENTRY_BYTES,
+                known.offsets.encode(offsetEntriesInFile, offsetEntries),
+                isForced);
+        offsetEntriesInFile = offsetEntries;
+        timeEntriesInFile = timeEntries;
+    }
+
+    private synchronized void dropIndexes() {
+        Indexes known = indexes;
+        if (known != null && isRolled && (isReplaced || known.offsets.count() == offsetEntriesInFile)) {
+            indexes = null;
+        }
+        if (isRolled) {
+            transactions.drop();
+        }
+    }
+
+    /** Removes the entries for {@code fromPosition} and above from the index files. */
+    public void trimIndexFiles(int fromPosition) throws IOException {
+        if (!disk.exists(stem + LogFiles.INDEX)) {
+            return;
+        }
+        OffsetIndex offsets = OffsetIndex.decode(LogFiles.read(disk, stem + LogFiles.INDEX), Integer.MAX_VALUE);
+        TimeIndex times = TimeIndex.decode(LogFiles.read(disk, stem + LogFiles.TIME_INDEX));
+        OffsetIndex kept = offsets == null ? new OffsetIndex() : offsets.upTo(fromPosition);
+        if (times == null || kept.count() == 0) {
+            disk.delete(stem + LogFiles.INDEX);
+            disk.delete(stem + LogFiles.TIME_INDEX);
+            return;
+        }
+        TimeIndex keptTimes = times.upTo(kept.relativeOffset(kept.count() - 1));
+        LogFiles.writeAt(disk, stem + LogFiles.INDEX, 0, kept.encode(0, kept.count()), false);
+        LogFiles.writeAt(disk, stem + LogFiles.TIME_INDEX, 0, keptTimes.encode(0, keptTimes.count()), false);
+    }
+
+    /** Deletes the files. Threads that are reading the segment can continue, because they keep the log file open. */
+    public synchronized void deleteFiles() throws IOException {
+        disk.delete(file.path());
+        if (isReplaced) {
+            // The other files now belong to the cleaned segment.
+            return;
+        }
+        disk.delete(stem + LogFiles.INDEX);
+        disk.delete(stem + LogFiles.TIME_INDEX);
+        disk.delete(stem + LogFiles.TXN_INDEX);
+        disk.delete(stem + LogFiles.SNAPSHOT);
+    }
+
+    /** Renames the log file to mark it as deleted. The files are removed later. */
+    public void renameToDeleted() throws IOException {
+        file.rename(stem + LogFiles.LOG + LogFiles.DELETED);
+    }
+
+    /**
+     * Renames the log file, because a cleaned segment takes its name. Threads that are reading the segment find the
+     * file under the new name.
+     *
+     * @param number a number that no other replaced segment of this process has
+     */
+    public void replace(long number) throws IOException {
+        synchronized (this) {
+            isReplaced = true;
+        }
+        file.rename(stem + LogFiles.LOG + '.' + number + LogFiles.DELETED);
+        disk.delete(stem + LogFiles.INDEX);
+        disk.delete(stem + LogFiles.TIME_INDEX);
+    }
+
+    @Override
+    public String toString() {
+        return file.path();
+    }
+}

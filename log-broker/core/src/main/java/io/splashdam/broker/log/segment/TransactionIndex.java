@@ -1,0 +1,195 @@
+package io.splashdam.broker.log.segment;
+
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.disk.LogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Represents the transaction index of a segment: the transactions whose abort markers are in the segment. It has the
+ * format of Kafka's {@code .txnindex} files. An entry consists of:
+ *
+ * <pre>
+ *   version 0 (2)   producer id (8)   first offset (8)   last offset (8)   last stable offset (8)
+ * </pre>
+ *
+ * <p>This index cannot be rebuilt from its segment alone, because a transaction may begin in an earlier one. It is
+ * therefore forced before each checkpoint. Recovery keeps the entries below the checkpoint and finds the later ones in
+ * the log.
+ *
+ * <p>Thread-safe; only the append thread adds entries. A segment without aborted transactions has no index file.
+ */
+public final class TransactionIndex {
+    static final int ENTRY_BYTES = 34;
+    private static final short VERSION = 0;
+
+    private final Disk disk;
+    private final String path;
+
+    // Guarded by this: entries are added, written and collected rarely.
+    private @Nullable List<AbortedTransaction> entries;
+    private int entriesInFile;
+    private boolean isFileLonger;
+    private boolean isKept;
+
+    private TransactionIndex(Disk disk, String stem, @Nullable List<AbortedTransaction> entries) {
+        this.disk = disk;
+        this.path = stem + LogFiles.TXN_INDEX;
+        this.entries = entries;
+    }
+
+    /** Creates the index of a new segment. */
+    static TransactionIndex empty(Disk disk, String stem) {
+        return new TransactionIndex(disk, stem, new ArrayList<>());
+    }
+
+    /** Creates the index of an existing segment. The file is read when the index is needed. */
+    static TransactionIndex existing(Disk disk, String stem) {
+        return new TransactionIndex(disk, stem, null);
+    }
+
+    /** Adds an aborted transaction. Loads the index first if necessary. */
+    public synchronized void add(AbortedTransaction aborted) throws IOException {
+        load().add(aborted);
+    }
+
+    /**
+     * Adds the aborted transactions with records in {@code [from, to)} to {@code into}.
+     *
+     * @return true if later segments cannot contain any more of them
+     */
+    synchronized boolean collect(long from, long to, List<AbortedTransaction> into) throws IOException {
+        for (AbortedTransaction each : load()) {
+            if (each.lastOffset() >= from && each.firstOffset() < to) {
+                into.add(each);
+            }
+            if (each.lastStableOffset() >= to) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns all aborted transactions, in the order of their markers. */
+    synchronized List<AbortedTransaction> all() throws IOException {
+        return List.copyOf(load());
+    }
+
+    /** Removes the entries whose marker is at or above {@code offset}. */
+    public synchronized void truncateTo(long offset) throws IOException {
+        List<AbortedTransaction> known = load();
+        // These are the last entries, so the earlier ones stay unchanged in the file.
+        known.removeIf(each -> each.lastOffset() >= offset);
+        if (entriesInFile > known.size()) {
+            entriesInFile = known.size();
+            isFileLonger = true;
+        }
+    }
+
+    /**
+     * Writes new entries to the file and forces it. Returns true if the file is new; the caller must then force the
+     * directory.
+     */
+    public synchronized boolean write() throws IOException {
+        List<AbortedTransaction> known = entries;
+        if (known == null || known.size() == entriesInFile && !isFileLonger) {
+            return false;
+        }
+        boolean isNew = entriesInFile == 0;
+        LogFiles.writeAt(disk, path, (long) entriesInFile * ENTRY_BYTES, encode(known, entriesInFile), true);
+        entriesInFile = known.size();
+        isFileLonger = false;
+        return isNew;
+    }
+
+    /** Removes the entries from memory if the file contains them. Called when the segment is not being read. */
+    synchronized void drop() {
+        List<AbortedTransaction> known = entries;
+        if (known != null && known.size() == entriesInFile && !isFileLonger && !isKept) {
+            entries = null;
+        }
+    }
+
+    /**
+     * Fills the index of a cleaned segment with the entries of the old segments whose abort markers still exist.
+     * Entries without a marker must be removed: a consumer would wait for that marker and skip the records before it.
+     * The file has a temporary name until the segments are swapped.
+     *
+     * @param markers the offsets of the markers in the cleaned segment
+     */
+    public synchronized void copyFrom(Segment[] old, Set<Long> markers) throws IOException {
+        List<AbortedTransaction> kept = load();
+        boolean isNeeded = false;
+        for (Segment each : old) {
+            each.transactions().keepInMemory();
+            for (AbortedTransaction aborted : each.transactions().all()) {
+                isNeeded = true;
+                if (markers.contains(aborted.lastOffset())) {
+                    kept.add(aborted);
+                }
+            }
+        }
+        entriesInFile = kept.size();
+        if (isNeeded) {
+            LogFiles.writeAt(disk, path + LogFiles.CLEANED, 0, encode(kept, 0), true);
+        } else {
+            // Deletes the file of a cleaning that was interrupted.
+            disk.delete(path + LogFiles.CLEANED);
+        }
+    }
+
+    /**
+     * Keeps the entries in memory from now on, because the file will be deleted or replaced. Threads that still read
+     * the old segment need them.
+     */
+    synchronized void keepInMemory() throws IOException {
+        load();
+        isKept = true;
+    }
+
+    private List<AbortedTransaction> load() throws IOException {
+        List<AbortedTransaction> known = entries;
+        if (known == null) {
+            ByteBuffer file = LogFiles.read(disk, path);
+            known = decode(file);
+            entriesInFile = known.size();
+            isFileLonger = file.limit() > entriesInFile * ENTRY_BYTES;
+            entries = known;
+        }
+        return known;
+    }
+
+    private static ByteBuffer encode(List<AbortedTransaction> all, int from) {
+        ByteBuffer bytes = ByteBuffer.allocate((all.size() - from) * ENTRY_BYTES);
+        for (AbortedTransaction each : all.subList(from, all.size())) {
+            bytes.putShort(VERSION).putLong(each.producerId()).putLong(each.firstOffset());
+            bytes.putLong(each.lastOffset()).putLong(each.lastStableOffset());
+        }
+        return bytes.flip();
+    }
+
+    /**
+     * Decodes an index file up to the first invalid entry. A crash can leave a torn entry at the end, which is above
+     * the checkpoint.
+     */
+    private static List<AbortedTransaction> decode(ByteBuffer bytes) {
+        List<AbortedTransaction> all = new ArrayList<>(bytes.remaining() / ENTRY_BYTES);
+        long last = -1;
+        while (bytes.remaining() >= ENTRY_BYTES) {
+            short version = bytes.getShort();
+            AbortedTransaction next =
+                    new AbortedTransaction(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
+            boolean isEntry = version == VERSION && next.firstOffset() < next.lastOffset() && next.lastOffset() > last;
+            if (!isEntry) {
+                return all;
+            }
+            all.add(next);
+            last = next.lastOffset();
+        }
+        return all;
+    }
+}

@@ -1,0 +1,12 @@
+package io.splashdam.broker.partition;
+
+import io.splashdam.broker.cluster.ErrorCode;
+
+/** Waits until records are committed. Exactly one method is called, with the lock of the leader. It must not block. */
+public interface CommitCallback {
+    /** Called when all in-sync replicas have the records. */
+    void onCommitted();
+
+    /** Called when the wait has ended without success. The records may still be committed later. */
+    void onNotCommitted(ErrorCode error, String message);
+}

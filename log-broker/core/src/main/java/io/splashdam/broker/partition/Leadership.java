@@ -1,0 +1,158 @@
+package io.splashdam.broker.partition;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.replication.FollowerFetch;
+import io.splashdam.broker.replication.InSyncReplicas;
+import io.splashdam.broker.replication.IsrChange;
+import io.splashdam.broker.replication.Watermarks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads a partition of a cluster for one leader epoch: advances the high watermark as followers fetch, completes the
+ * requests that wait for it, and asks the controller to change the in-sync replicas.
+ *
+ * <p>Methods are synchronized instead of passing through the ring. The network thread that receives a follower's fetch can
+ * then acknowledge the records at once, even while the threads of the ring wait for the disk.
+ */
+public final class Leadership {
+    static final String NOT_LEADER = "This broker is not the leader of the partition.";
+
+    private final Partition partition;
+    private final Watermarks watermarks;
+    private final LeaderServices services;
+    private final InSyncReplicas replicas;
+    private final Purgatory appends = new Purgatory();
+    private final Purgatory deletions = new Purgatory();
+    private volatile boolean isUnderMinIsr;
+
+    Leadership(Partition partition, Watermarks watermarks, PartitionImage state, LeaderServices services) {
+        this.partition = partition;
+        this.watermarks = watermarks;
+        this.services = services;
+        replicas = new InSyncReplicas(
+                partition.topicId(),
+                partition.number(),
+                state,
+                watermarks.flushedEnd(),
+                services.maxLagMs(),
+                services.brokers());
+    }
+
+    /** Applies metadata of this leader epoch, and the current value of {@code min.insync.replicas}. */
+    public synchronized void update(PartitionImage state, int minIsr) {
+        replicas.update(state, minIsr, nowMs());
+        advance();
+    }
+
+    /** Notes the progress of a follower whose position has passed {@link Partition#checkFollowerFetch}. */
+    public synchronized ErrorCode onFetch(FollowerFetch fetch) {
+        ErrorCode error = partition.isClosed()
+                ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+                : replicas.onFetch(fetch, watermarks.flushedEnd(), nowMs());
+        if (error.isNone()) {
+            // Records below the start of this log cannot be compared, so the follower must remove them first.
+            if (fetch.offset() > partition.startOffset() || fetch.logStartOffset() >= fetch.offset()) {
+                send(replicas.expand(fetch.replicaId(), watermarks.highWatermark()));
+            }
+            advance();
+        }
+        return error;
+    }
+
+    /** Removes lagging followers from the ISR, repeats unanswered proposals and ends waits that have timed out. */
+    public synchronized void tick() {
+        send(replicas.tick(watermarks.flushedEnd(), nowMs()));
+        advance();
+        appends.expire(nowMs());
+        deletions.expire(nowMs());
+    }
+
+    private void send(@Nullable IsrChange change) {
+        if (change != null && !partition.isClosed()) {
+            services.controller().alterPartition(change, result -> onResult(change, result));
+        }
+    }
+
+    private synchronized void onResult(IsrChange change, IsrChange.Result result) {
+        replicas.onResult(change, result);
+        advance();
+    }
+
+    /** Notifies the callback when the high watermark has reached {@code offset}. Calls must be in the order of the log. */
+    public synchronized void awaitHighWatermark(long offset, long timeoutMs, CommitCallback callback) {
+        appends.add(offset, nowMs() + timeoutMs, callback);
+        completeWaiting();
+    }
+
+    /** Notifies the callback when all followers that are online have deleted the records below {@code offset}. */
+    public synchronized void awaitLowWatermark(long offset, long timeoutMs, CommitCallback callback) {
+        deletions.add(offset, nowMs() + timeoutMs, callback);
+        completeWaiting();
+    }
+
+    /** Advances the high watermark as far as possible. */
+    synchronized void advance() {
+        isUnderMinIsr = replicas.isUnderMinIsr();
+        boolean hasAdvanced = !partition.isClosed()
+                && watermarks.advanceTo(replicas.committableOffset(watermarks.flushedEnd(), nowMs()));
+        completeWaiting();
+        if (hasAdvanced) {
+            partition.notifyProgressListeners();
+        }
+    }
+
+    private void completeWaiting() {
+        appends.completeUpTo(watermarks.highWatermark());
+        if (deletions.size() > 0) {
+            deletions.completeUpTo(replicas.lowWatermark(partition.startOffset()));
+        }
+        if (partition.isClosed()) {
+            appends.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NOT_LEADER);
+            deletions.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NOT_LEADER);
+        } else if (isUnderMinIsr && appends.size() > 0) {
+            appends.failAll(ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND, describeUnderMinIsr());
+        }
+    }
+
+    /** Returns whether fewer replicas are in sync than {@code min.insync.replicas} requires. */
+    public boolean isUnderMinIsr() {
+        return isUnderMinIsr;
+    }
+
+    /** Returns whether every replica that the controller could elect instead has fetched within the given time. */
+    public synchronized boolean isFollowedWithin(long timeMs) {
+        return replicas.isFollowedSince(nowMs() - timeMs);
+    }
+
+    synchronized String describeUnderMinIsr() {
+        return "The in-sync replicas of " + partition + " are "
+                + replicas.state().isr() + ", but min.insync.replicas is " + replicas.minIsr()
+                + ". Start the brokers that are offline.";
+    }
+
+    /** Returns the newest state that the controller is known to have committed. */
+    public synchronized PartitionImage state() {
+        return replicas.state();
+    }
+
+    /** Returns whether a follower is in the ISR, or has all committed records and is therefore about to join it. */
+    public synchronized boolean isInSync(int replicaId, long fetchOffset) {
+        return fetchOffset >= watermarks.highWatermark()
+                || replicas.state().isr().contains(replicaId);
+    }
+
+    /** Returns the id of the broker that a consumer in a rack should read an offset from (KIP-392). */
+    public synchronized int nearestReplica(String rack, long offset) {
+        return replicas.nearestReplica(rack, offset);
+    }
+
+    /** Returns the number of appends that wait for the followers. */
+    public synchronized int waitingAppends() {
+        return appends.size();
+    }
+
+    private long nowMs() {
+        return services.clockMs().getAsLong();
+    }
+}

@@ -1,0 +1,64 @@
+package io.splashdam.broker.partition;
+
+import io.splashdam.broker.cluster.TopicChanges;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the replicas that this node hosts. Changed by one thread at a time, read by any thread. */
+public final class Partitions {
+    private final Map<UUID, Map<Integer, Partition>> byTopic = new ConcurrentHashMap<>();
+
+    /** Returns a partition, or null if this node is not its leader. */
+    public @Nullable Partition leader(UUID topicId, int partition) {
+        Partition replica = of(topicId, partition);
+        return replica != null && replica.isLeader() ? replica : null;
+    }
+
+    /** Returns a replica in any role, or null if this node does not host it. */
+    public @Nullable Partition of(UUID topicId, int partition) {
+        Map<Integer, Partition> replicas = byTopic.get(topicId);
+        return replicas == null ? null : replicas.get(partition);
+    }
+
+    /** Returns the replicas of a topic that this node hosts, in the order of their numbers. */
+    public List<Partition> of(UUID topicId) {
+        List<Partition> replicas =
+                new ArrayList<>(byTopic.getOrDefault(topicId, Map.of()).values());
+        replicas.sort(Comparator.comparingInt(Partition::number));
+        return replicas;
+    }
+
+    /** Returns a new list with the replicas of the changed and the deleted topics. */
+    public List<Partition> of(TopicChanges changes) {
+        List<Partition> replicas = new ArrayList<>();
+        changes.changed().forEach(topic -> replicas.addAll(of(topic.id())));
+        changes.deleted().forEach(topic -> replicas.addAll(of(topic.id())));
+        return replicas;
+    }
+
+    /** Returns a copy of the list of all replicas, grouped by topic. */
+    public List<Partition> all() {
+        List<Partition> replicas = new ArrayList<>();
+        byTopic.values().forEach(topic -> replicas.addAll(topic.values()));
+        return replicas;
+    }
+
+    /** Adds a replica, or replaces its closed predecessor. */
+    public void put(Partition replica) {
+        byTopic.computeIfAbsent(replica.topicId(), id -> new ConcurrentHashMap<>())
+                .put(replica.number(), replica);
+    }
+
+    /** Removes a replica. The caller must close it. */
+    public void remove(Partition replica) {
+        byTopic.computeIfPresent(replica.topicId(), (id, replicas) -> {
+            replicas.remove(replica.number());
+            return replicas.isEmpty() ? null : replicas;
+        });
+    }
+}

@@ -1,0 +1,10 @@
+package io.splashdam.broker.partition;
+
+/**
+ * Waits for new records of a partition. Called on the thread that advances an offset or closes the partition. Must
+ * not block.
+ */
+public interface ProgressListener {
+    /** Called when the flushed end or the high watermark has advanced, or the partition has been closed. */
+    void onProgress(Partition partition);
+}

@@ -1,0 +1,110 @@
+package io.splashdam.broker.producer;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hash map of producer entries with primitive {@code long} keys, because each appended batch looks up its producer
+ * (ProducerTableBenchmark). Uses open addressing and is at most half full. An empty table allocates nothing, since most
+ * partitions of an idle broker have no producers.
+ *
+ * <p>Owned by the append thread.
+ */
+final class ProducerTable {
+    private static final @Nullable ProducerEntry[] EMPTY = new ProducerEntry[0];
+    private static final int FIRST_SLOTS = 4;
+
+    private @Nullable ProducerEntry[] slots = EMPTY;
+    private int size;
+
+    int size() {
+        return size;
+    }
+
+    @Nullable
+    ProducerEntry get(long producerId) {
+        return size == 0 ? null : slots[slotOf(producerId)];
+    }
+
+    void put(ProducerEntry entry) {
+        if (size * 2 >= slots.length) {
+            grow();
+        }
+        int slot = slotOf(entry.producerId);
+        if (slots[slot] == null) {
+            size++;
+        }
+        slots[slot] = entry;
+    }
+
+    void remove(long producerId) {
+        removeIf(entry -> entry.producerId == producerId);
+    }
+
+    void removeIf(Predicate<ProducerEntry> shouldRemove) {
+        @Nullable ProducerEntry[] old = slots;
+        int survivors = 0;
+        for (ProducerEntry entry : old) {
+            if (entry != null && !shouldRemove.test(entry)) {
+                survivors++;
+            }
+        }
+        if (survivors == size) {
+            return;
+        }
+        clear();
+        for (ProducerEntry entry : old) {
+            if (entry != null && !shouldRemove.test(entry)) {
+                put(entry);
+            }
+        }
+    }
+
+    void clear() {
+        slots = EMPTY;
+        size = 0;
+    }
+
+    void forEach(Consumer<ProducerEntry> each) {
+        for (ProducerEntry entry : slots) {
+            if (entry != null) {
+                each.accept(entry);
+            }
+        }
+    }
+
+    /** Returns the entries sorted by producer id, so that the same state always gives the same snapshot. */
+    ProducerEntry[] sorted() {
+        ProducerEntry[] entries = new ProducerEntry[size];
+        int count = 0;
+        for (ProducerEntry entry : slots) {
+            if (entry != null) {
+                entries[count++] = entry;
+            }
+        }
+        Arrays.sort(entries, (a, b) -> Long.compare(a.producerId, b.producerId));
+        return entries;
+    }
+
+    private void grow() {
+        @Nullable ProducerEntry[] old = slots;
+        slots = new ProducerEntry[Math.max(FIRST_SLOTS, old.length * 2)];
+        for (ProducerEntry entry : old) {
+            if (entry != null) {
+                slots[slotOf(entry.producerId)] = entry;
+            }
+        }
+    }
+
+    /** Returns the index of the producer's entry, or of the free slot for it. */
+    private int slotOf(long producerId) {
+        int mask = slots.length - 1;
+        int slot = Long.hashCode(producerId * 0x9E3779B97F4A7C15L) & mask;
+        for (ProducerEntry entry = slots[slot]; entry != null && entry.producerId != producerId; entry = slots[slot]) {
+            slot = (slot + 1) & mask;
+        }
+        return slot;
+    }
+}

@@ -1,0 +1,66 @@
+package io.splashdam.broker.record;
+
+import com.github.luben.zstd.RecyclingBufferPool;
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdDecompressCtx;
+import com.github.luben.zstd.ZstdException;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+
+/**
+ * Zstandard with Kafka's default level. Compression contexts are pooled, because creating one takes longer than
+ * compressing a small batch (ZstdContextBenchmark).
+ */
+final class ZstdCodec implements Codec {
+    private static final int LEVEL = 3;
+
+    /** The number of pooled contexts of each kind. A compression context holds about 1 MB of native memory. */
+    private static final int KEPT_CONTEXTS = 4;
+
+    private final ObjectPool<ZstdCompressCtx> packing =
+            new ObjectPool<>(KEPT_CONTEXTS, () -> new ZstdCompressCtx().setLevel(LEVEL), ZstdCompressCtx::close);
+    private final ObjectPool<ZstdDecompressCtx> unpacking =
+            new ObjectPool<>(KEPT_CONTEXTS, ZstdDecompressCtx::new, ZstdDecompressCtx::close);
+
+    @Override
+    public void compress(byte[] from, int start, int length, BoundedBytes into) {
+        int most = (int) Zstd.compressBound(length);
+        into.reserve(most);
+        ZstdCompressCtx context = packing.acquire();
+        try {
+            into.advance(context.compressByteArray(into.array(), into.size(), most, from, start, length));
+        } finally {
+            packing.release(context);
+        }
+    }
+
+    /**
+     * Decompresses the frames directly into the array if it is large enough, and falls back to a stream otherwise. Most
+     * clients compress with a stream, so their frames usually do not contain the decompressed size.
+     */
+    @Override
+    public void decompress(byte[] from, int start, int length, BoundedBytes into) throws IOException {
+        into.reserve(Math.max(0, Zstd.getFrameContentSize(from, start, length)));
+        ZstdDecompressCtx context = unpacking.acquire();
+        try {
+            int freeBytes = into.array().length - into.size();
+            into.advance(context.decompressByteArray(into.array(), into.size(), freeBytes, from, start, length));
+        } catch (ZstdException e) {
+            if (e.getErrorCode() != Zstd.errDstSizeTooSmall()) {
+                throw e;
+            }
+            decompressStream(from, start, length, into);
+        } finally {
+            unpacking.release(context);
+        }
+    }
+
+    private static void decompressStream(byte[] from, int start, int length, BoundedBytes into) throws IOException {
+        try (ZstdInputStreamNoFinalizer unpacked = new ZstdInputStreamNoFinalizer(
+                new ByteArrayInputStream(from, start, length), RecyclingBufferPool.INSTANCE)) {
+            unpacked.transferTo(into);
+        }
+    }
+}

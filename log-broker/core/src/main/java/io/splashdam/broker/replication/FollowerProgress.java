@@ -1,0 +1,60 @@
+package io.splashdam.broker.replication;
+
+/** What a leader has learned about one follower from its fetch requests in the current leader epoch. */
+final class FollowerProgress {
+    static final long UNKNOWN = -1;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private long brokerEpoch = UNKNOWN;
+    private long startOffset = UNKNOWN;
+    private long endOffset = UNKNOWN;
+    private long caughtUpMs;
+    private long fetchedMs = NEVER;
+    private long previouslyFetchedMs = NEVER;
+    private long leaderEndAtFetch = Long.MAX_VALUE;
+
+    /** An in-sync replica gets the full lag time for its first fetch. */
+    FollowerProgress(boolean isInSync, long nowMs) {
+        caughtUpMs = isInSync ? nowMs : NEVER;
+    }
+
+    /**
+     * Notes a fetch. Under constant load a follower never reaches the leader's end. It therefore also counts as caught up
+     * at the time of its previous fetch, if it now has everything that the leader had then.
+     */
+    void onFetch(FollowerFetch fetch, long leaderEnd, long nowMs) {
+        if (fetch.offset() >= leaderEnd) {
+            caughtUpMs = nowMs;
+        } else if (fetch.offset() >= leaderEndAtFetch) {
+            caughtUpMs = Math.max(caughtUpMs, fetchedMs);
+        }
+        brokerEpoch = fetch.brokerEpoch();
+        startOffset = fetch.logStartOffset();
+        endOffset = fetch.offset();
+        previouslyFetchedMs = fetchedMs;
+        fetchedMs = nowMs;
+        leaderEndAtFetch = leaderEnd;
+    }
+
+    /** Returns whether the follower has had all of the leader's records at or after the given time. */
+    boolean hasCaughtUpSince(long timeMs, long leaderEnd) {
+        return endOffset == leaderEnd || caughtUpMs >= timeMs;
+    }
+
+    /** The last fetch may have waited in a socket buffer for any time, but it was sent after the previous one arrived. */
+    boolean hasSentFetchSince(long timeMs) {
+        return previouslyFetchedMs >= timeMs;
+    }
+
+    long brokerEpoch() {
+        return brokerEpoch;
+    }
+
+    long startOffset() {
+        return startOffset;
+    }
+
+    long endOffset() {
+        return endOffset;
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * An immutable image of the cluster metadata, and the error codes of Kafka's protocol. All other packages may use them.
- */
-@NullMarked
-package io.splashdam.cluster;
-
-import org.jspecify.annotations.NullMarked;

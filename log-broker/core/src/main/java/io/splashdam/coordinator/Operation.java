@@ -1,8 +1,0 @@
-package io.splashdam.coordinator;
-
-/** Represents a request that is handled by a shard, usually a reference to one of the shard's methods. */
-@FunctionalInterface
-public interface Operation<S extends CoordinatorShard, R> {
-    /** Handles the request on the coordinator's thread. The response belongs to {@code pendingRequest}. */
-    Decision decide(S coordinatorShard, PendingRequest<R> pendingRequest, ClockReading now);
-}

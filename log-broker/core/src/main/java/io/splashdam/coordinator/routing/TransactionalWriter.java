@@ -1,8 +1,0 @@
-package io.splashdam.coordinator.routing;
-
-/**
- * Identifies the producer of a transactional request.
- *
- * @param isVersion2 whether the request adds its partitions to the transaction (KIP-890)
- */
-public record TransactionalWriter(String transactionalId, long producerId, short epoch, boolean isVersion2) {}

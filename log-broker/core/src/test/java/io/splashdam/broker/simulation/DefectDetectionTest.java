@@ -1,0 +1,29 @@
+package io.splashdam.broker.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Verifies that the simulation detects each injected defect. */
+@ExtendWith(QuietLogging.class)
+class DefectDetectionTest {
+    private static final int SEEDS = 100;
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void anInjectedDefectIsDetected(InjectedDefect defect) {
+        int found = 0;
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            try {
+                new Simulation(seed, defect).run();
+            } catch (IOException | RuntimeException | AssertionError e) {
+                found++;
+            }
+        }
+        System.out.println(defect + ": found by " + found + " of " + SEEDS + " seeds");
+        assertThat(found).isPositive();
+    }
+}

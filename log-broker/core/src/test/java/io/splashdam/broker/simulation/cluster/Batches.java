@@ -1,0 +1,83 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.segment.LogSlice;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds and reads the batches of the simulation. */
+final class Batches {
+    private static final int KEYS = 4;
+
+    private Batches() {}
+
+    /** Builds a batch of one to four records with unique values. Keys repeat often, so that compaction leaves gaps. */
+    static ByteBuffer random(Cluster cluster, BatchBuilder builder) {
+        Timeline time = cluster.time;
+        builder.begin(ByteBuffer.allocate(512));
+        for (int count = time.between(1, 4); count > 0; count--) {
+            long id = cluster.nextId();
+            byte[] key = ByteBuffer.allocate(Long.BYTES)
+                    .putLong(time.oneIn(20) ? id : time.between(1, KEYS))
+                    .array();
+            builder.append(
+                    Cluster.START_WALL_MS + time.nowMs(),
+                    key,
+                    ByteBuffer.allocate(time.between(8, 60)).putLong(id).array());
+        }
+        return builder.build();
+    }
+
+    static BatchView header(ByteBuffer batch) {
+        return new BatchView().wrap(batch, batch.position());
+    }
+
+    /** Returns the batches of a log from the one that contains {@code from} to the last one below {@code to}. */
+    static List<BatchView> read(PartitionLog log, long from, long to) throws IOException {
+        List<BatchView> batches = new ArrayList<>();
+        for (long offset = from; offset < to; ) {
+            ByteBuffer bytes = take(log.read(offset, Integer.MAX_VALUE, to, true));
+            offset = to;
+            for (int at = 0; at < bytes.limit(); ) {
+                BatchView batch = new BatchView().wrap(bytes, at);
+                batches.add(batch);
+                at += batch.sizeBytes();
+                offset = batch.nextOffset();
+            }
+        }
+        return batches;
+    }
+
+    /** Copies and releases a slice. */
+    static ByteBuffer take(LogSlice slice) throws IOException {
+        try {
+            return slice.isEmpty() ? ByteBuffer.allocate(0) : slice.read();
+        } finally {
+            slice.release();
+        }
+    }
+
+    /** Holds a record. */
+    record Entry(
+            long offset, @Nullable ByteBuffer key, @Nullable ByteBuffer value) {}
+
+    static List<Entry> records(BatchView batch) {
+        List<Entry> records = new ArrayList<>();
+        for (RecordCursor cursor = new RecordCursor().open(batch); cursor.next(); ) {
+            RecordView record = cursor.record();
+            records.add(new Entry(record.offset(), wrap(record.keyCopy()), wrap(record.valueCopy())));
+        }
+        return records;
+    }
+
+    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
+    }
+}

@@ -1,0 +1,65 @@
+package io.splashdam.broker.simulation.cluster;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Runs seeds: a cluster of three to five brokers works under faults, recovers when they end, and is checked throughout. */
+public final class ClusterSimulation {
+    private static final int FAULTS_MS = 10_000;
+
+    private final Controllers.Factory controllers;
+    private final String module;
+    private final Class<?> test;
+
+    /** The module and the test are named in the command that repeats a failed seed. */
+    public ClusterSimulation(Controllers.Factory controllers, String module, Class<?> test) {
+        this.controllers = controllers;
+        this.module = module;
+        this.test = test;
+    }
+
+    /**
+     * Holds the outcome of a seed.
+     *
+     * @param digest a hash of all steps
+     * @param counts how often each kind of event has happened
+     */
+    public record Outcome(long digest, Map<String, Long> counts) {}
+
+    /** Runs the seeds that the properties {@code simulation.seed} and {@code simulation.seeds} name. */
+    public void soak() {
+        run(Long.getLong("simulation.seed", 1_000), Integer.getInteger("simulation.seeds", 2_000));
+    }
+
+    /** Runs consecutive seeds. Prints and returns the sums of their events. */
+    public Map<String, Long> run(long firstSeed, int seeds) {
+        Map<String, Long> sums = new TreeMap<>();
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            run(seed).counts().forEach((event, count) -> sums.merge(event, count, Long::sum));
+        }
+        System.out.println("Seeds " + firstSeed + " to " + (firstSeed + seeds - 1) + " passed: " + sums);
+        return sums;
+    }
+
+    public Outcome run(long seed) {
+        Timeline time = new Timeline(seed);
+        LoggedErrors errors = new LoggedErrors();
+        try (errors) {
+            Cluster cluster = new Cluster(time, time.between(3, 5), controllers);
+            Workload workload = new Workload(cluster);
+            Faults faults = new Faults(cluster);
+            time.runFor(FAULTS_MS);
+            faults.end();
+            workload.finish();
+            return new Outcome(time.digest(), time.counts());
+        } catch (RuntimeException | AssertionError e) {
+            throw new AssertionError(
+                    "Seed " + seed + " failed at " + time.nowMs() + " ms: " + e.getMessage() + "\nRepeat with: mvn -pl "
+                            + module
+                            + " -am verify -Dfast -Psoak -Dtest=" + test.getSimpleName()
+                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed=" + seed
+                            + " -Dsimulation.seeds=1 -Dsimulation.trace",
+                    e);
+        }
+    }
+}

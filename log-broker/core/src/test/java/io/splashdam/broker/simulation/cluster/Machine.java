@@ -1,0 +1,226 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.cluster.BrokerImage;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.simulation.SimulatedCrash;
+import io.splashdam.broker.simulation.SimulatedDisk;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates the machine of a broker: its disk, its wall clock, and the processes that run on it one after the other. */
+final class Machine {
+    final int id;
+
+    private final Cluster cluster;
+    private final Timeline time;
+    private SimulatedDisk disk;
+    private SimulatedProcess process;
+    private Controllers.Session session;
+    private ReplicaObserver observer;
+    private @Nullable SimulatedBroker broker;
+    private long cleanEpoch = Controllers.NO_EPOCH;
+    private boolean isAllForced;
+    private long clockOffsetMs;
+    private int metadataLagMs;
+    private long deliveredOffset;
+    private Runnable onCrash = () -> {};
+
+    /** Specifies what a machine loses when it fails. */
+    enum Failure {
+        /** The process ends, and the page cache survives. */
+        KILL,
+        /** A random part of all that was not forced is lost. */
+        POWER_LOSS,
+        /** The disk is replaced by an empty one. */
+        DISK_LOSS
+    }
+
+    Machine(Cluster cluster, int id) {
+        this.cluster = cluster;
+        this.time = cluster.time;
+        this.id = id;
+        disk = new SimulatedDisk(time.random());
+    }
+
+    /** Starts a process unless one is running. It recovers its logs when the metadata contains its registration. */
+    void start() {
+        if (isRunning()) {
+            return;
+        }
+        time.count("start", id);
+        process = cluster.network.startProcess(id);
+        process.wrapSteps(step -> () -> runAndCheck(step));
+        observer = new ReplicaObserver(cluster.history, id);
+        deliveredOffset = -1;
+        session = cluster.controllers.register(process, cleanEpoch);
+        process.every(200, () -> {
+            if (session.isReplaced()) {
+                fail(Failure.KILL);
+                start();
+            }
+            deliver(cluster.history.image());
+        });
+    }
+
+    private void runAndCheck(Timeline.Step step) throws IOException {
+        try {
+            step.run();
+            if (broker != null && !disk.isDown()) {
+                broker.afterStep();
+                observer.check(broker);
+            }
+        } catch (SimulatedCrash crash) {
+            // Handled below, because a future may also have caught it.
+        }
+        String error = LoggedErrors.take();
+        if (disk.isDown()) {
+            time.count("crash within a step", id);
+            onCrash.run();
+        } else if (error != null) {
+            throw new AssertionError("Expected broker " + id + " to log no error, but: " + error);
+        }
+    }
+
+    /** Passes an image to the broker after a delay. It is skipped if a newer one arrives first. */
+    void deliver(ClusterImage image) {
+        if (isRunning() && isNew(image) && cluster.network.isConnected(time.anyOf(cluster.controllers.hosts()), id)) {
+            process.after(metadataLagMs + time.between(1, 30), () -> apply(image));
+        }
+    }
+
+    private boolean isNew(ClusterImage image) {
+        return image.isCluster() && image.membership().metadataOffset() > deliveredOffset;
+    }
+
+    private void apply(ClusterImage committed) throws IOException {
+        if (!isNew(committed) || (broker == null && !isRegisteredIn(committed))) {
+            return;
+        }
+        deliveredOffset = committed.membership().metadataOffset();
+        time.trace(() -> "broker " + id + " applies image " + deliveredOffset);
+        ClusterImage image = ClusterImage.ofCluster(
+                committed.clusterId(),
+                id,
+                committed.membership(),
+                committed.topics(),
+                Map.of(),
+                Map.of(),
+                committed.features());
+        for (PartitionHistory each : cluster.history.notAssignedBy(image)) {
+            each.durableEnds.remove(id);
+            if (replica(each.id) != null) {
+                cluster.beforeLogChange(id);
+            }
+        }
+        if (broker == null) {
+            cleanEpoch = session.brokerEpoch();
+            isAllForced = false;
+            broker = new SimulatedBroker(cluster, this, image);
+            isAllForced = true;
+        }
+        isAllForced &= image.topics().stream().noneMatch(this::hasUnforcedReplica);
+        broker.onImage(image);
+        session.onApplied(image);
+    }
+
+    private boolean hasUnforcedReplica(TopicImage topic) {
+        return "os".equals(topic.configs().get("durability"))
+                && topic.assignment().stream().anyMatch(each -> each.replicas().contains(id));
+    }
+
+    private boolean isRegisteredIn(ClusterImage image) {
+        BrokerImage registration = image.broker(id);
+        return registration != null && registration.epoch() == session.brokerEpoch();
+    }
+
+    void fail(Failure failure) {
+        time.count(failure.name(), id);
+        cluster.history.onFailure(id, failure, broker == null ? List.of() : broker.partitions.all());
+        process.end();
+        broker = null;
+        switch (failure) {
+            case KILL -> disk.restart();
+            case POWER_LOSS -> disk.losePower();
+            case DISK_LOSS -> disk = new SimulatedDisk(time.random());
+        }
+        // As on a real node, the broker remains an eligible leader unless it may have lost flushed records.
+        if (failure == Failure.DISK_LOSS || (failure == Failure.POWER_LOSS && !isAllForced)) {
+            cleanEpoch = Controllers.NO_EPOCH;
+        }
+    }
+
+    /** Interrupts a later operation of the disk. The callback must call {@link #fail}. */
+    void crashAfter(long operations, Runnable then) {
+        disk.crashAfter(operations);
+        onCrash = then;
+    }
+
+    /** Shuts down cleanly, with or without the consent of the controller. */
+    void shutDown(Runnable then) {
+        Timeline.Step close = () -> {
+            broker.close();
+            cleanEpoch = broker.directory.isClosedCleanly() ? session.brokerEpoch() : Controllers.NO_EPOCH;
+            isAllForced = true;
+            time.count("clean shutdown", id);
+            process.end();
+            broker = null;
+            disk.losePower();
+            then.run();
+        };
+        if (broker != null) {
+            process.after(0, () -> session.shutDown(() -> process.after(0, close)));
+            process.after(1_000, close);
+        }
+    }
+
+    void setClockOffset(long offsetMs) {
+        clockOffsetMs = offsetMs;
+    }
+
+    void setMetadataLag(int lagMs) {
+        metadataLagMs = lagMs;
+    }
+
+    InstantSource wallClock() {
+        return () -> Instant.ofEpochMilli(Cluster.START_WALL_MS + time.nowMs() + clockOffsetMs);
+    }
+
+    boolean isRunning() {
+        return process != null && process.isAlive();
+    }
+
+    boolean isActive() {
+        ClusterImage image = cluster.history.image();
+        return broker != null && isRegisteredIn(image) && image.broker(id).isActive();
+    }
+
+    /** Returns the broker, or null unless a process has recovered the logs. */
+    @Nullable
+    SimulatedBroker broker() {
+        return broker;
+    }
+
+    @Nullable
+    Partition replica(TopicIdPartition partition) {
+        return broker == null ? null : broker.partitions.of(partition.topicId(), partition.partition());
+    }
+
+    SimulatedProcess process() {
+        return process;
+    }
+
+    Controllers.Session session() {
+        return session;
+    }
+
+    SimulatedDisk disk() {
+        return disk;
+    }
+}

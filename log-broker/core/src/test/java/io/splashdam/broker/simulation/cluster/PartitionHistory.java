@@ -1,0 +1,96 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.replication.IsrChange;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Holds what has happened to one partition, and decides whether its configuration still promises to keep its records. */
+final class PartitionHistory {
+    final TopicIdPartition id;
+    final CommittedLog committed = new CommittedLog();
+
+    /** The epoch of the broker process that has led each leader epoch. */
+    final Map<Integer, Long> leaders = new HashMap<>();
+
+    /** The log end offset that the next process of a broker must recover. */
+    final Map<Integer, Long> durableEnds = new HashMap<>();
+
+    /** The brokers that may have lost flushed records, and have not been seen with all committed ones since. */
+    final Set<Integer> damaged = new HashSet<>();
+
+    private final Map<String, String> configs;
+    private PartitionImage state;
+    private boolean isProtected = true;
+    private long deletableTo;
+
+    PartitionHistory(TopicIdPartition id, Map<String, String> configs, PartitionImage state) {
+        this.id = id;
+        this.configs = configs;
+        this.state = state;
+    }
+
+    /**
+     * Applies a change by the controller. Records may only be lost if it elects a replica that was neither in sync nor
+     * eligible. Without {@code unclean.leader.election.enable} that is the last leader, which must also have lost data.
+     */
+    void onCommitted(PartitionImage next) {
+        int leader = next.leader();
+        boolean isUnclean = next.isr().equals(List.of(leader)) && !isElectable(leader);
+        if (isUnclean
+                && (damaged.contains(leader) || Boolean.parseBoolean(configs.get("unclean.leader.election.enable")))) {
+            isProtected = false;
+        }
+        state = next;
+    }
+
+    /** A leader that commits records alone cannot prevent that a delayed copy of a refused proposal is accepted. */
+    void onRefused(IsrChange change) {
+        if (change.isr().size() == 2 && configs.get("min.insync.replicas").equals("1")) {
+            isProtected = false;
+        }
+    }
+
+    boolean isElectable(int broker) {
+        return state.isr().contains(broker) || state.eligibleLeaders().contains(broker);
+    }
+
+    void onFailure(int broker, Machine.Failure failure) {
+        if (failure == Machine.Failure.DISK_LOSS
+                || (failure == Machine.Failure.POWER_LOSS && "os".equals(configs.get("durability")))) {
+            damaged.add(broker);
+            durableEnds.remove(broker);
+        }
+    }
+
+    /** Returns false once committed records may be lost. */
+    boolean isProtected() {
+        return isProtected;
+    }
+
+    void allowLoss() {
+        isProtected = false;
+    }
+
+    void allowDeletionTo(long offset) {
+        deletableTo = Math.max(deletableTo, offset);
+    }
+
+    /** Returns the offset below which DeleteRecords or retention may have removed records. */
+    long deletableTo() {
+        return configs.containsKey("retention.bytes") ? committed.end() : deletableTo;
+    }
+
+    PartitionImage state() {
+        return state;
+    }
+
+    TopicPartition name() {
+        return new TopicPartition(id.topic(), id.partition());
+    }
+}

@@ -1,0 +1,98 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.BatchView;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the invariants for the replicas of one broker process. It reads a log again only after it has been rewritten. */
+final class ReplicaObserver {
+    private static final List<Invariant> INVARIANTS = List.of(
+            new OneLeaderPerEpoch(),
+            new RecoveryKeepsFlushedRecords(),
+            new EqualPrefixes(),
+            new NoAcknowledgedRecordLost(),
+            new OffsetsHaveNoHoles(),
+            new LastStableOffsetIsCorrect(),
+            new ConsumersSeeCommittedTransactions(),
+            new SequencesContinue());
+
+    private final History history;
+    private final int brokerId;
+    private final Map<PartitionLog, Checked> checked = new HashMap<>();
+
+    /** The values that the invariants depend on. */
+    private record Checked(
+            Partition replica,
+            PartitionHistory partition,
+            long rewrites,
+            long start,
+            long highWatermark,
+            long stable,
+            long promised,
+            int partitionEpoch) {
+        static Checked of(Partition replica, PartitionHistory partition) {
+            return new Checked(
+                    replica,
+                    partition,
+                    ((long) replica.log().truncations() << 32) + replica.log().cleanedTo(),
+                    replica.startOffset(),
+                    replica.highWatermark(),
+                    replica.lastStableOffset(),
+                    partition.committed.promisedEnd(),
+                    partition.state().partitionEpoch());
+        }
+    }
+
+    ReplicaObserver(History history, int brokerId) {
+        this.history = history;
+        this.brokerId = brokerId;
+    }
+
+    void check(SimulatedBroker broker) throws IOException {
+        for (Partition replica : broker.partitions.all()) {
+            Checked before = checked.get(replica.log());
+            Checked now = Checked.of(
+                    replica, before == null ? history.of(replica.log().id()) : before.partition());
+            if (!now.equals(before)) {
+                checked.put(replica.log(), now);
+                check(observe(broker, before, now));
+            }
+        }
+    }
+
+    private Invariant.Observation observe(SimulatedBroker broker, @Nullable Checked before, Checked now)
+            throws IOException {
+        boolean isRewritten = before == null || before.rewrites() != now.rewrites();
+        long from = Math.max(isRewritten ? 0 : before.highWatermark(), now.start());
+        long stableFrom = Math.max(isRewritten ? 0 : before.stable(), now.start());
+        PartitionHistory partition = now.partition();
+        List<BatchView> batches = Batches.read(now.replica().log(), from, now.highWatermark());
+        for (BatchView batch : batches) {
+            if (batch.baseOffset() == partition.committed.end()) {
+                history.onCommitted(partition, batch);
+            }
+        }
+        if (now.highWatermark() >= partition.committed.promisedEnd()) {
+            partition.damaged.remove(brokerId);
+        }
+        boolean isRegistered = history.image().broker(brokerId).epoch() == broker.epoch;
+        return new Invariant.Observation(
+                brokerId, broker.epoch, isRegistered, now.replica(), partition, from, stableFrom, batches);
+    }
+
+    private void check(Invariant.Observation seen) throws IOException {
+        for (Invariant invariant : INVARIANTS) {
+            String violation =
+                    seen.history().isProtected() || invariant.holdsAfterLoss() ? invariant.findViolation(seen) : null;
+            if (violation != null) {
+                throw new AssertionError(invariant.getClass().getSimpleName() + ": " + seen.replica() + " on broker "
+                        + brokerId + " " + violation);
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.splashdam.broker.simulation.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.BatchBuilder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a test tell the history of one partition step by step. The invariants are checked after each step of a broker. */
+final class Script {
+    private static final TopicPartition NAME = new TopicPartition("t", 0);
+
+    final Cluster cluster = new Cluster(new Timeline(1), 3, ModelController::new);
+    final ModelController controller = (ModelController) cluster.controllers;
+    final PartitionHistory partition;
+
+    /** Creates the partition. The first replica is its leader. */
+    Script(List<Integer> replicas, int minIsr, Map<String, String> settings) {
+        Map<String, String> configs = new TreeMap<>(settings);
+        configs.put("min.insync.replicas", String.valueOf(minIsr));
+        configs.put("internal.segment.bytes", "200");
+        controller.createTopic(NAME.topic(), configs, List.of(replicas));
+        partition = cluster.history.of(NAME);
+        awaitLeader(replicas.get(0));
+    }
+
+    /** Writes a batch for each key with {@code acks=all}. */
+    void commit(String... keys) {
+        Stream.of(keys)
+                .forEach(key -> assertThat(write(AppendRule.ACKS_ALL, key)).isEqualTo(ErrorCode.NONE));
+    }
+
+    /** Writes a batch for each key with {@code acks=1}. */
+    void append(String... keys) {
+        Stream.of(keys)
+                .forEach(key -> assertThat(write(AppendRule.ACKS_LEADER, key)).isEqualTo(ErrorCode.NONE));
+    }
+
+    /** Writes a record without a timestamp to the leader, and waits for the response. */
+    ErrorCode write(AppendRule acks, String key) {
+        BatchBuilder builder = new BatchBuilder();
+        builder.begin(ByteBuffer.allocate(128));
+        builder.append(-1, key.getBytes(UTF_8), new byte[1]);
+        var request = new ServedProduce.Request(NAME, builder.build(), acks, null);
+        CompletableFuture<ErrorCode> response =
+                ServedProduce.serve(leader(), cluster.history, request).toCompletableFuture();
+        cluster.await("the leader responds", response::isDone);
+        return response.join();
+    }
+
+    void deleteRecordsBelow(long offset) {
+        partition.allowDeletionTo(offset);
+        leader().deleteRecords(leader().leader(NAME), offset);
+        cluster.time.runFor(100);
+    }
+
+    private SimulatedBroker leader() {
+        return cluster.machine(partition.state().leader()).broker();
+    }
+
+    /** Cuts a broker off from the other brokers. It still reaches the controller. */
+    void isolate(int broker) {
+        for (Machine other : cluster.machines) {
+            cluster.network.cut(broker, other.id);
+            cluster.network.cut(other.id, broker);
+        }
+    }
+
+    void reconnect() {
+        cluster.network.reconnectAll();
+    }
+
+    /** Ends a broker's process, and lets the controller notice it. */
+    void fail(int broker, Machine.Failure failure) {
+        cluster.machine(broker).fail(failure);
+        controller.fence(broker);
+    }
+
+    void start(int broker) {
+        cluster.machine(broker).start();
+        cluster.await("broker " + broker + " is active", cluster.machine(broker)::isActive);
+    }
+
+    void elect(int broker) {
+        controller.change(partition.id, each -> each.elect(broker));
+        awaitLeader(broker);
+    }
+
+    void awaitLeader(int broker) {
+        cluster.await(
+                "broker " + broker + " leads",
+                () -> replica(broker) != null
+                        && replica(broker).isLeader()
+                        && replica(broker).leaderEpoch() == partition.state().leaderEpoch());
+    }
+
+    /** Waits until the leader knows of this ISR. */
+    void awaitIsr(Integer... isr) {
+        awaitLeader(partition.state().leader());
+        cluster.await(
+                "the ISR is " + List.of(isr),
+                () -> Set.copyOf(leader().leader(NAME).leadership().state().isr())
+                        .equals(Set.of(isr)));
+    }
+
+    /** Waits for an AlterPartition request and withholds it. The result passes it to the controller. */
+    Runnable holdIsrRequest() {
+        CompletableFuture<Runnable> held = new CompletableFuture<>();
+        controller.interceptIsrRequests(held::complete);
+        cluster.await("the leader proposes an ISR", held::isDone);
+        return () -> {
+            controller.interceptIsrRequests(Runnable::run);
+            held.join().run();
+        };
+    }
+
+    /** Ends all faults and waits until the replicas are equal. */
+    void heal() {
+        reconnect();
+        cluster.machines.forEach(Machine::start);
+        new ReplicasConverge(cluster).check();
+    }
+
+    @Nullable
+    Partition replica(int broker) {
+        return cluster.machine(broker).replica(partition.id);
+    }
+
+    /** Returns the keys of all records of a replica. */
+    List<String> keysOn(int broker) throws IOException {
+        PartitionLog log = replica(broker).log();
+        return Batches.read(log, log.startOffset(), log.endOffset()).stream()
+                .flatMap(batch -> Batches.records(batch).stream())
+                .map(record -> UTF_8.decode(record.key()).toString())
+                .toList();
+    }
+}

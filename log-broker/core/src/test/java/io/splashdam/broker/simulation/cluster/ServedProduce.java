@@ -1,0 +1,108 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.routing.TransactionalWriter;
+import io.splashdam.broker.coordinator.routing.Verification;
+import io.splashdam.broker.partition.AppendRule;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.ring.AppendCallback;
+import io.splashdam.broker.ring.Ring;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Appends the batch of a producer, with the same calls as the server's Produce API. Reports acknowledgements to the history. */
+final class ServedProduce implements AppendCallback {
+    private final Partition partition;
+    private final CommittedLog committed;
+    private final BatchView batch;
+    private final CompletableFuture<ErrorCode> response = new CompletableFuture<>();
+    private @Nullable Verification verification;
+    private AppendRule rule;
+
+    /**
+     * Holds a Produce request.
+     *
+     * @param writer null outside of a transaction
+     */
+    record Request(
+            TopicPartition to,
+            ByteBuffer batch,
+            AppendRule acks,
+            @Nullable TransactionalWriter writer) {}
+
+    private ServedProduce(Partition partition, CommittedLog committed, Request request) {
+        this.partition = partition;
+        this.committed = committed;
+        this.rule = request.acks();
+        // The log assigns offsets in place.
+        this.batch = new BatchView()
+                .wrap(
+                        ByteBuffer.allocate(request.batch().remaining())
+                                .put(request.batch().duplicate())
+                                .flip(),
+                        0);
+    }
+
+    static CompletionStage<ErrorCode> serve(SimulatedBroker broker, History history, Request request) {
+        Partition partition = broker.leader(request.to());
+        if (partition == null) {
+            return CompletableFuture.completedFuture(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
+        ServedProduce produce =
+                new ServedProduce(partition, history.of(partition.log().id()).committed, request);
+        TransactionalWriter writer = request.writer();
+        if (writer == null || partition.isInTransaction(writer.producerId(), writer.epoch())) {
+            produce.append(broker.ring);
+        } else {
+            broker.coordinators
+                    .verifier()
+                    .verify(
+                            writer,
+                            Map.of(partition, produce.batch.baseSequence()),
+                            result -> produce.onVerified(result, writer, broker.ring));
+        }
+        return produce.response;
+    }
+
+    private void onVerified(Verification result, TransactionalWriter writer, Ring ring) {
+        if (result.errorOf(partition).isNone()) {
+            verification = result;
+            rule = writer.isVersion2() ? AppendRule.VERIFIED_V2 : AppendRule.VERIFIED;
+            append(ring);
+        } else {
+            response.complete(result.errorOf(partition));
+        }
+    }
+
+    private void append(Ring ring) {
+        ring.submit(() -> ring.tryAppend(partition, batch.buffer().duplicate(), rule, this));
+    }
+
+    @Override
+    public ErrorCode checkPrecondition() {
+        return verification == null ? ErrorCode.NONE : verification.checkAppend(partition, batch.baseSequence());
+    }
+
+    @Override
+    public long timeoutMs() {
+        return 1_500;
+    }
+
+    @Override
+    public void onAppended(long baseOffset, long logAppendTimeMs) {
+        if (rule != AppendRule.ACKS_LEADER) {
+            committed.onAcknowledged(baseOffset, batch);
+        }
+        response.complete(ErrorCode.NONE);
+    }
+
+    @Override
+    public void onRejected(ErrorCode error, String message) {
+        response.complete(error);
+    }
+}

@@ -1,0 +1,65 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.compaction.CleanablePart;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.cleaner.CleanerConfig;
+import io.splashdam.broker.log.cleaner.LogCleaner;
+import io.splashdam.broker.log.cleaner.LogCleaning;
+import io.splashdam.broker.partition.Partition;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Runs the real log cleaner of a broker in small steps, so that elections and truncations happen during a cleaning. */
+final class SimulatedCleaner {
+    private static final CleanerConfig MEMORY = new CleanerConfig(4_096, 1_024);
+
+    private final Timeline time;
+    private final SimulatedBroker broker;
+    private final InstantSource clock;
+    private boolean isCleaning;
+
+    SimulatedCleaner(Timeline time, SimulatedBroker broker, InstantSource clock) {
+        this.time = time;
+        this.broker = broker;
+        this.clock = clock;
+    }
+
+    void step() throws IOException {
+        List<Partition> candidates = broker.partitions.all();
+        candidates.removeIf(each ->
+                each.isClosed() || !each.log().config().compact() || each.log().stagedBytes() > 0);
+        if (isCleaning || candidates.isEmpty()) {
+            return;
+        }
+        Partition partition = time.anyOf(candidates);
+        PartitionLog log = partition.log();
+        LogCleaner cleaner = broker.directory.cleaner();
+        CleanablePart part = cleaner.cleanablePart(log, partition.lastStableOffset(), clock.millis());
+        if (part.from() < part.to() && partition.isCommitted(log.cleaningSnapshot())) {
+            proceed(
+                    partition,
+                    cleaner.begin(
+                            log, part, log.cleaningSnapshot(), MEMORY, LogCleaning.Throttle.UNLIMITED, clock.millis()));
+        }
+    }
+
+    private void proceed(Partition partition, LogCleaning cleaning) throws IOException {
+        isCleaning = false;
+        try {
+            isCleaning = cleaning.step();
+        } catch (IOException | RuntimeException e) {
+            // As on the cleaner's thread, a failure is expected if the log has been deleted or truncated.
+            if (partition.isClosed()) {
+                return;
+            }
+            throw e;
+        }
+        if (isCleaning) {
+            broker.process.after(cleaning.isWaiting() ? 100 : time.between(0, 20), () -> proceed(partition, cleaning));
+        } else {
+            broker.directory.cleaner().finished(cleaning);
+            time.count("cleaning", partition + " on " + broker.process.host() + " to " + cleaning.end());
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.splashdam.broker.simulation.cluster;
+
+import io.splashdam.broker.Peers;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
+import io.splashdam.broker.coordinator.transaction.AddPartitionsResponse;
+import io.splashdam.broker.follower.LeaderConnection;
+import io.splashdam.broker.follower.LeaderConnection.Diverged;
+import io.splashdam.broker.follower.LeaderConnection.OutOfRange;
+import io.splashdam.broker.follower.LeaderConnection.Position;
+import io.splashdam.broker.local.BrokerRequests;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Sends the requests of one broker process to other brokers, and handles them there. */
+final class SimulatedPeers implements Peers {
+    private final Cluster cluster;
+    private final SimulatedProcess process;
+
+    SimulatedPeers(Cluster cluster, SimulatedProcess process) {
+        this.cluster = cluster;
+        this.process = process;
+    }
+
+    @Override
+    public LeaderConnection connectToLeader(int leaderId, long brokerEpoch) {
+        return new LeaderConnection() {
+            @Override
+            public void fetch(List<Position> positions, int maxWaitMs, Callback callback) {
+                cluster.call(
+                        process,
+                        leaderId,
+                        leader -> new ServedFetch(cluster.time, leader, process.host(), brokerEpoch, positions)
+                                .serve(maxWaitMs),
+                        response -> {
+                            if (response.values().stream()
+                                    .anyMatch(each -> each instanceof Diverged || each instanceof OutOfRange)) {
+                                cluster.beforeLogChange(process.host());
+                            }
+                            callback.onResponse(response, () -> {});
+                        },
+                        () -> callback.onFailure("no response"));
+            }
+
+            @Override
+            public void close() {
+                // A response may already be on its way to the callback.
+            }
+        };
+    }
+
+    @Override
+    public CompletableFuture<List<Map<TopicPartition, ErrorCode>>> writeTxnMarkers(
+            int brokerId, List<Markers> markers) {
+        return call(brokerId, broker -> all(markers, each -> write(broker, each)));
+    }
+
+    private static CompletionStage<Map<TopicPartition, ErrorCode>> write(SimulatedBroker broker, Markers markers) {
+        List<TopicPartition> names = List.copyOf(markers.partitions());
+        return all(names, name -> broker.coordinators.markers().write(name, markers.marker()))
+                .thenApply(errors -> byPartition(names, name -> errors.get(names.indexOf(name))));
+    }
+
+    @Override
+    public CompletableFuture<List<Map<TopicPartition, ErrorCode>>> addPartitionsToTxn(
+            int brokerId, List<AddPartitionsRequest> transactions) {
+        return call(brokerId, broker -> all(transactions, each -> add(broker, each)));
+    }
+
+    private static CompletionStage<Map<TopicPartition, ErrorCode>> add(
+            SimulatedBroker broker, AddPartitionsRequest request) {
+        CompletableFuture<AddPartitionsResponse> result = new CompletableFuture<>();
+        if (request.isVersion2()) {
+            broker.coordinators.transactions().add(request, result::complete);
+        } else {
+            broker.coordinators.transactions().verify(request, result::complete);
+        }
+        return result.thenApply(response -> byPartition(request.partitions(), response::of));
+    }
+
+    private static Map<TopicPartition, ErrorCode> byPartition(
+            Collection<TopicPartition> names, Function<TopicPartition, ErrorCode> error) {
+        return names.stream().collect(Collectors.toMap(name -> name, error));
+    }
+
+    private static <Q, R> CompletionStage<List<R>> all(List<Q> requests, Function<Q, CompletionStage<R>> handler) {
+        List<CompletableFuture<R>> results = requests.stream()
+                .map(handler)
+                .map(CompletionStage::toCompletableFuture)
+                .toList();
+        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+                .thenApply(done -> results.stream().map(CompletableFuture::join).toList());
+    }
+
+    private <R> CompletableFuture<R> call(int brokerId, Function<SimulatedBroker, CompletionStage<R>> request) {
+        CompletableFuture<R> result = new CompletableFuture<>();
+        cluster.call(
+                process,
+                brokerId,
+                request,
+                result::complete,
+                () -> result.completeExceptionally(new TimeoutException()));
+        return result;
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public BrokerRequests clientRequests() {
+        throw new UnsupportedOperationException("A simulated broker has no in-process client");
+    }
+}

@@ -1,2 +1,0 @@
-/** Runs third-party programs in separate processes, for the tests of several modules. */
-package io.splashdam.foreign;

@@ -1,0 +1,324 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.net.Frame;
+import io.splashdam.server.net.FrameHandler;
+import io.splashdam.server.net.Payload;
+import io.splashdam.server.net.PendingResponse;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import io.splashdam.server.wire.ApiVersionsResponse;
+import io.splashdam.server.wire.DecodedRequest;
+import io.splashdam.server.wire.RequestDecoder;
+import io.splashdam.server.wire.RequestHeader;
+import io.splashdam.server.wire.ResponseEncoder;
+import io.splashdam.server.wire.ResponseErrors;
+import io.splashdam.server.wire.SupportedApis;
+import io.splashdam.server.wire.ThrottleTime;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes each request to the class that implements its API, and encodes the response. Called on the event loops of the
+ * connections. Does not keep requests.
+ */
+public final class ApiRouter implements FrameHandler {
+    private static final Logger log = LoggerFactory.getLogger(ApiRouter.class);
+
+    /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
+    private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
+
+    private final ApiContext context;
+    private final SupportedApis apis;
+    private final RequestDecoder decoder;
+    private final Map<Short, Route<?>> routes = new HashMap<>();
+    private final RequestTimer watch;
+    private final Produce produce;
+    private final Fetch fetch;
+
+    /**
+     * Creates the classes that implement the APIs.
+     *
+     * @param watch measures how long requests take
+     */
+    public ApiRouter(ApiContext context, RequestTimer watch) {
+        this.context = context;
+        this.watch = watch;
+        apis = context.image().get().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
+        decoder = new RequestDecoder(apis);
+        produce = new Produce(context); // 0
+        fetch = new Fetch(context); // 1
+        route(2, ListOffsetsRequestData.class, new ListOffsets(context));
+        route(3, MetadataRequestData.class, new Metadata(context));
+        route(8, OffsetCommitRequestData.class, new OffsetCommit(context));
+        route(9, OffsetFetchRequestData.class, new OffsetFetch(context));
+        route(10, FindCoordinatorRequestData.class, new FindCoordinator(context));
+        route(11, JoinGroupRequestData.class, new JoinGroup(context));
+        route(12, HeartbeatRequestData.class, new Heartbeat(context));
+        route(13, LeaveGroupRequestData.class, new LeaveGroup(context));
+        route(14, SyncGroupRequestData.class, new SyncGroup(context));
+        route(15, DescribeGroupsRequestData.class, new DescribeGroups(context));
+        route(16, ListGroupsRequestData.class, new ListGroups(context));
+        route(17, ApiMessage.class, new UnexpectedSasl());
+        route(18, ApiVersionsRequestData.class, new ApiVersions(context, apis));
+        route(19, CreateTopicsRequestData.class, new CreateTopics(context));
+        route(20, DeleteTopicsRequestData.class, new DeleteTopics(context));
+        route(21, DeleteRecordsRequestData.class, new DeleteRecords(context));
+        route(22, InitProducerIdRequestData.class, new InitProducerId(context));
+        route(23, OffsetForLeaderEpochRequestData.class, new OffsetForLeaderEpoch(context));
+        route(24, AddPartitionsToTxnRequestData.class, new AddPartitionsToTxn(context));
+        route(25, AddOffsetsToTxnRequestData.class, new AddOffsetsToTxn(context));
+        route(26, EndTxnRequestData.class, new EndTxn(context));
+        route(27, WriteTxnMarkersRequestData.class, new WriteTxnMarkers(context));
+        route(28, TxnOffsetCommitRequestData.class, new TxnOffsetCommit(context));
+        route(29, DescribeAclsRequestData.class, new DescribeAcls(context));
+        route(30, CreateAclsRequestData.class, new CreateAcls(context));
+        route(31, DeleteAclsRequestData.class, new DeleteAcls(context));
+        route(32, DescribeConfigsRequestData.class, new DescribeConfigs(context));
+        route(33, AlterConfigsRequestData.class, new AlterConfigs(context));
+        route(35, DescribeLogDirsRequestData.class, new DescribeLogDirs(context));
+        route(36, ApiMessage.class, new UnexpectedSasl());
+        route(37, CreatePartitionsRequestData.class, new CreatePartitions(context));
+        route(42, DeleteGroupsRequestData.class, new DeleteGroups(context));
+        route(43, ElectLeadersRequestData.class, new ElectLeaders(context));
+        route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(context));
+        route(47, OffsetDeleteRequestData.class, new OffsetDelete(context));
+        route(48, DescribeClientQuotasRequestData.class, new DescribeClientQuotas(context));
+        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(context));
+        route(50, DescribeUserScramCredentialsRequestData.class, new DescribeUserScramCredentials(context));
+        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(context));
+        route(55, DescribeQuorumRequestData.class, new DescribeQuorum(context));
+        route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(context));
+        route(60, DescribeClusterRequestData.class, new DescribeCluster(context));
+        route(61, DescribeProducersRequestData.class, new DescribeProducers(context));
+        route(65, DescribeTransactionsRequestData.class, new DescribeTransactions(context));
+        route(66, ListTransactionsRequestData.class, new ListTransactions(context));
+        route(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(context));
+        route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(context));
+        route(74, ListConfigResourcesRequestData.class, new ListConfigResources(context));
+        route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(context));
+        route(88, StreamsGroupHeartbeatRequestData.class, new StreamsGroupHeartbeat(context));
+        route(89, StreamsGroupDescribeRequestData.class, new StreamsGroupDescribe(context));
+        var controlPlane = context.controlPlane();
+        if (controlPlane != null) {
+            ForwardedApi forwarded = new ForwardedApi(controlPlane::forward);
+            ForwardedApi.KEYS.forEach(key -> route(key, ApiMessage.class, forwarded));
+        }
+    }
+
+    private <Q extends ApiMessage> void route(int key, Class<Q> request, RequestHandler<Q> requestHandler) {
+        routes.put((short) key, new Route<>(request, requestHandler));
+    }
+
+    private record Route<Q extends ApiMessage>(Class<Q> request, RequestHandler<Q> api) {
+        void respond(
+                Connection connection,
+                PendingResponse pendingResponse,
+                RequestHeader header,
+                ApiMessage body,
+                RequestContext requestContext,
+                RequestTimer.TimedRequest timedRequest) {
+            api.handle(request.cast(body), requestContext).whenComplete((response, failure) -> {
+                int throttleMs = requestContext.throttle().throttleMs();
+                if (throttleMs > 0 && response != null) {
+                    ThrottleTime.set(response, throttleMs);
+                }
+                send(connection, pendingResponse, header, response, failure);
+                reportErrors(timedRequest, header, response);
+            });
+        }
+    }
+
+    /** Initializes the schemas of all messages, which the first response does otherwise. */
+    @SuppressWarnings("ReturnValueIgnored")
+    public static void preload() {
+        ApiKeys.values();
+    }
+
+    @Override
+    public void onOpen(Connection connection) {}
+
+    @Override
+    public void onFrame(Connection connection, Frame frame) {
+        if (context.quotas().isEmpty()) {
+            dispatch(connection, frame);
+            return;
+        }
+        long startNs = watch.nowNs();
+        RequestThrottle throttle = dispatch(connection, frame);
+        throttle.chargeTime(watch.nowNs() - startNs);
+    }
+
+    private RequestThrottle dispatch(Connection connection, Frame frame) {
+        int bytes = frame.sizeBytes();
+        ClientSession session = ClientSession.of(connection, context);
+        DecodedRequest decodedRequest = decoder.decode(frame);
+        if (decodedRequest instanceof DecodedRequest.Produce toProduce) {
+            RequestContext requestContext = session.begin(toProduce.header(), false, watch);
+            requestContext.throttle().chargeProduce(bytes);
+            produce.handle(
+                    connection,
+                    connection.expectResponse(),
+                    frame,
+                    toProduce,
+                    requestContext,
+                    watch.begin(toProduce.header(), connection));
+            return requestContext.throttle();
+        }
+        frame.release();
+        if (decodedRequest instanceof DecodedRequest.Fetch toFetch) {
+            RequestContext requestContext =
+                    session.begin(toFetch.header(), toFetch.request().replicaId() >= 0, watch);
+            fetch.handle(
+                    connection,
+                    connection.expectResponse(),
+                    toFetch,
+                    requestContext,
+                    watch.begin(toFetch.header(), connection));
+            return requestContext.throttle();
+        } else if (decodedRequest instanceof DecodedRequest.Request request) {
+            RequestContext requestContext = session.begin(request.header(), isBetweenBrokers(request.body()), watch);
+            respond(connection, request, requestContext);
+            return requestContext.throttle();
+        } else if (decodedRequest instanceof DecodedRequest.UnsupportedApiVersions versions) {
+            connection.expectResponse().send(ApiVersionsResponse.createForUnsupportedVersion(apis, versions.header()));
+        } else if (decodedRequest instanceof DecodedRequest.Invalid invalid) {
+            connection.close(invalid.reason());
+        }
+        return RequestThrottle.NONE;
+    }
+
+    private static boolean isBetweenBrokers(ApiMessage request) {
+        return request instanceof WriteTxnMarkersRequestData
+                || (request instanceof AddPartitionsToTxnRequestData add
+                        && !add.transactions().isEmpty())
+                || (request instanceof ListOffsetsRequestData list && list.replicaId() >= 0)
+                || (request instanceof OffsetForLeaderEpochRequestData epochs && epochs.replicaId() >= 0);
+    }
+
+    private void respond(Connection connection, DecodedRequest.Request request, RequestContext requestContext) {
+        Route<?> route = routes.get(request.header().apiKey());
+        if (route == null) {
+            throw new IllegalStateException("Expected a route for every supported API, but there is none for key "
+                    + request.header().apiKey());
+        }
+        RequestHeader header = request.header();
+        route.respond(
+                connection,
+                connection.expectResponse(),
+                header,
+                request.body(),
+                requestContext,
+                watch.begin(header, connection));
+    }
+
+    /**
+     * Sends the response. If it failed, closes the connection instead, so that the client reconnects and tries again.
+     */
+    private static void send(
+            Connection connection,
+            PendingResponse pendingResponse,
+            RequestHeader header,
+            @Nullable ApiMessage response,
+            @Nullable Throwable failure) {
+        try {
+            if (response == null) {
+                throw new IllegalStateException("Expected a response, but there was a failure", failure);
+            }
+            Payload payload = ResponseEncoder.encode(header, response);
+            pendingResponse.send(payload);
+        } catch (RuntimeException unexpected) {
+            log.error("Cannot respond to API key {} version {}", header.apiKey(), header.version(), unexpected);
+            connection.close("the request with API key " + header.apiKey() + " version " + header.version()
+                    + " failed; see the error above");
+        }
+    }
+
+    private static void reportErrors(
+            RequestTimer.TimedRequest timedRequest, RequestHeader header, @Nullable ApiMessage response) {
+        if (response == null) {
+            timedRequest.error(ErrorCode.UNKNOWN_SERVER_ERROR);
+        } else {
+            ResponseErrors.visit(response, timedRequest::error);
+        }
+        timedRequest.ended(WAITS_FOR_GROUP.contains(header.apiKey()) ? Long.MAX_VALUE : 0);
+    }
+
+    @Override
+    public void onClose(Connection connection) {
+        fetch.onClose(connection);
+        ClientSession.of(connection, context).onClose();
+    }
+
+    /** Returns the number of Fetch requests that wait for records. */
+    public int waitingFetchCount() {
+        return fetch.waitingCount();
+    }
+
+    /** Returns the number of fetch sessions. */
+    public int fetchSessionCount() {
+        return fetch.sessionCount();
+    }
+
+    /**
+     * Completes all waiting Fetch requests with the records that are available. To be called before the listener
+     * closes.
+     */
+    public void completeWaitingFetches() {
+        fetch.close();
+    }
+}

@@ -1,0 +1,32 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import io.splashdam.server.wire.ApiVersionsResponse;
+import io.splashdam.server.wire.SupportedApis;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * ApiVersions (key 18), versions 0 to 5: returns the supported APIs and features. {@link ApiVersionsResponse} describes
+ * the versions.
+ *
+ * <p>Requires no permission, and is exempt from quotas.
+ */
+final class ApiVersions implements RequestHandler<ApiVersionsRequestData> {
+    static final short KEY = 18;
+
+    private final ApiContext context;
+    private final SupportedApis apis;
+
+    ApiVersions(ApiContext context, SupportedApis apis) {
+        this.context = context;
+        this.apis = apis;
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(ApiVersionsRequestData request, RequestContext requestContext) {
+        ClusterImage image = context.image().get();
+        return Futures.completed(ApiVersionsResponse.create(apis, request, requestContext.version(), image));
+    }
+}

@@ -1,0 +1,82 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.wire.RequestHeader;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The permissions of a connection's client, and the timer that mutes it. Owned by the connection's event loop. */
+final class ClientSession {
+    private final Connection connection;
+    private final ApiContext context;
+    private final String host;
+    private @Nullable Permissions permissions;
+    private @Nullable Future<?> unmuting;
+    private long mutedUntilNs;
+
+    private ClientSession(Connection connection, ApiContext context) {
+        this.connection = connection;
+        this.context = context;
+        host = "/" + connection.address().getHostAddress();
+    }
+
+    static ClientSession of(Connection connection, ApiContext context) {
+        if (connection.attachment() instanceof ClientSession session) {
+            return session;
+        }
+        ClientSession session = new ClientSession(connection, context);
+        connection.attach(session);
+        return session;
+    }
+
+    /** Returns the context of a request that has just arrived. */
+    RequestContext begin(RequestHeader header, boolean isBetweenBrokers, RequestTimer timer) {
+        // ApiVersions arrives before the login.
+        if (permissions == null || !permissions.caller().principal().equals(connection.principal())) {
+            permissions = context.authorizer()
+                    .permissionsOf(new Caller(connection.principal(), connection.address(), context.listener()));
+        }
+        String clientId = Objects.requireNonNullElse(header.clientId(), "");
+        boolean isExempt = context.quotas().isEmpty()
+                || header.apiKey() == ApiVersions.KEY
+                || (isBetweenBrokers
+                        && context.isInterBroker()
+                        && permissions.allowsCluster(AclOperation.CLUSTER_ACTION));
+        String user = isExempt ? "" : permissions.caller().user();
+        RequestThrottle throttle = isExempt
+                ? RequestThrottle.NONE
+                : new RequestThrottle(
+                        type -> context.quotas().find(type, user, clientId), delayMs -> mute(delayMs, timer.nowNs()));
+        return new RequestContext(header.version(), clientId, host, permissions, throttle);
+    }
+
+    /** Stops reading requests, so that a client gains nothing by ignoring the throttle time (KIP-219). Responses are still sent. */
+    private void mute(int delayMs, long nowNs) {
+        long untilNs = nowNs + TimeUnit.MILLISECONDS.toNanos(delayMs);
+        if (unmuting == null) {
+            connection.pause();
+        } else if (untilNs - mutedUntilNs > 0) {
+            unmuting.cancel(false);
+        } else {
+            return;
+        }
+        mutedUntilNs = untilNs;
+        unmuting = connection.schedule(this::unmute, delayMs);
+    }
+
+    private void unmute() {
+        unmuting = null;
+        connection.resume();
+    }
+
+    void onClose() {
+        if (unmuting != null) {
+            unmuting.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.Node;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * DescribeCluster (key 60), versions 0 to 2: returns the brokers of the cluster (KIP-700).
+ *
+ * <p>From version 1, clients can ask for brokers or controllers; only brokers are supported. From version 2, they can
+ * ask for fenced brokers (KIP-1073).
+ *
+ * <p>Requires no permission.
+ */
+final class DescribeCluster implements RequestHandler<DescribeClusterRequestData> {
+    private static final byte BROKERS = 1;
+    private static final byte CONTROLLERS = 2;
+
+    private final ApiContext context;
+
+    DescribeCluster(ApiContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(
+            DescribeClusterRequestData request, RequestContext requestContext) {
+        DescribeClusterResponseData response = new DescribeClusterResponseData();
+        if (request.endpointType() != BROKERS) {
+            ErrorCode error = request.endpointType() == CONTROLLERS
+                    ? ErrorCode.MISMATCHED_ENDPOINT_TYPE
+                    : ErrorCode.UNSUPPORTED_ENDPOINT_TYPE;
+            return Futures.completed(response.setErrorCode(error.code())
+                    .setErrorMessage("This listener supports endpoint type 1 (brokers), but not endpoint type "
+                            + request.endpointType() + "."));
+        }
+        if (request.includeClusterAuthorizedOperations()) {
+            response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(requestContext.permissions()));
+        }
+        ListenerView view = ListenerView.of(context);
+        response.setClusterId(view.image().clusterId())
+                .setControllerId(view.controllerId())
+                .setEndpointType(BROKERS);
+        for (ListenerView.ListedBroker broker : view.brokers(request.includeFencedBrokers())) {
+            Node node = broker.node();
+            response.brokers()
+                    .add(new DescribeClusterBroker()
+                            .setBrokerId(node.id())
+                            .setHost(node.host())
+                            .setPort(node.port())
+                            .setRack(broker.rack())
+                            .setIsFenced(broker.isFenced()));
+        }
+        return Futures.completed(response);
+    }
+}

@@ -1,0 +1,124 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.log.disk.DiskSpace;
+import io.splashdam.broker.partition.Partition;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.io.IOException;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * DescribeLogDirs (key 35), versions 1 to 5: returns the log directory, the size of its file system, and the size of
+ * each partition (KIP-113).
+ *
+ * <p>Version 2 is flexible. Version 3 adds an error code for the whole response. Version 4 adds the size of the file
+ * system (KIP-827). Version 5 tells whether the directory accepts new partitions (KIP-1066), which it always does here.
+ *
+ * <p>There is one log directory. A broker that stores its data in memory calls it {@code memory}. The journal is not
+ * counted, because it does not belong to any partition.
+ *
+ * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}).
+ *
+ * <p>Requires DESCRIBE on the cluster.
+ */
+final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
+    private static final String IN_MEMORY = "memory";
+    // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has
+    // one.
+    private static final long NO_LAG = 0;
+
+    private static final Logger log = LoggerFactory.getLogger(DescribeLogDirs.class);
+
+    private final ApiContext context;
+
+    DescribeLogDirs(ApiContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(
+            DescribeLogDirsRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeCluster(AclOperation.DESCRIBE)) {
+            return Futures.completed(
+                    new DescribeLogDirsResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
+        }
+
+        var page = context.controlPlane() == null ? null : StateChangePages.respond(request, context);
+        if (page != null) {
+            return page;
+        }
+        DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(name());
+        DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
+        response.results().add(result);
+        if (context.directory().isFailed()) {
+            return Futures.completed(failed(response, result));
+        }
+        try {
+            DiskSpace space = context.directory().disk().space();
+            result.setTotalBytes(space.totalBytes()).setUsableBytes(space.usableBytes());
+        } catch (IOException e) {
+            log.error("Cannot read the size of the file system of {}", name(), e);
+            return Futures.completed(failed(response, result));
+        }
+        if (request.topics() == null) {
+            context.image().get().topics().forEach(topic -> addAll(topic, result));
+        } else {
+            request.topics().forEach(wanted -> add(wanted, result));
+        }
+        return Futures.completed(response);
+    }
+
+    private String name() {
+        var root = context.directory().disk().root();
+        return root == null ? IN_MEMORY : root.toString();
+    }
+
+    private static DescribeLogDirsResponseData failed(
+            DescribeLogDirsResponseData response, DescribeLogDirsResult result) {
+        result.setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());
+        return response;
+    }
+
+    private void addAll(TopicImage topic, DescribeLogDirsResult to) {
+        DescribeLogDirsTopic described = new DescribeLogDirsTopic().setName(topic.name());
+        for (Partition partition : context.partitions().of(topic.id())) {
+            described.partitions().add(described(partition));
+        }
+        if (!described.partitions().isEmpty()) {
+            to.topics().add(described);
+        }
+    }
+
+    /** Adds the requested partitions of a topic. As in Kafka, partitions without a local replica are left out. */
+    private void add(DescribableLogDirTopic wanted, DescribeLogDirsResult to) {
+        DescribeLogDirsTopic described = new DescribeLogDirsTopic().setName(wanted.topic());
+        TopicImage topic = context.topic(wanted.topic());
+        for (int number : wanted.partitions()) {
+            Partition partition = topic == null ? null : context.partitions().of(topic.id(), number);
+            if (partition != null) {
+                described.partitions().add(described(partition));
+            }
+        }
+        if (!described.partitions().isEmpty()) {
+            to.topics().add(described);
+        }
+    }
+
+    private static DescribeLogDirsPartition described(Partition partition) {
+        return new DescribeLogDirsPartition()
+                .setPartitionIndex(partition.number())
+                .setPartitionSize(partition.log().sizeBytes())
+                .setOffsetLag(NO_LAG)
+                .setIsFutureKey(false);
+    }
+}

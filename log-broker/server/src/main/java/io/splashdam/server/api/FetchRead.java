@@ -1,0 +1,323 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.server.net.Payload;
+import io.splashdam.broker.partition.FetchCheck;
+import io.splashdam.broker.partition.IsolationLevel;
+import io.splashdam.broker.partition.Leadership;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.replication.FollowerFetch;
+import io.splashdam.server.wire.DecodedRequest;
+import io.splashdam.server.wire.FetchRequest;
+import io.splashdam.server.wire.FetchResponse;
+import io.splashdam.server.wire.FetchedPartition;
+import io.splashdam.server.wire.NodeEndpoint;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the partitions of one Fetch request. It may read several times while the request waits; the response contains
+ * the last result. Owned by the event loop of the request's connection.
+ */
+final class FetchRead {
+    private static final byte READ_COMMITTED = 1;
+
+    /**
+     * Maximum number of bytes that are copied into one response. Further records are sent directly from the file, even
+     * if they are few.
+     */
+    private static final int MAX_COPIED_BYTES = 4 << 20;
+
+    private final ApiContext context;
+    private final DecodedRequest.Fetch decoded;
+    private final RequestContext requestContext;
+    private final RequestTimer.TimedRequest timedRequest;
+    private final @Nullable FetchSession session;
+    private final boolean isIncremental;
+    private final List<FetchRequest.FetchPartition> wanted;
+    private final IsolationLevel isolation;
+    private final int maxBytes;
+    private final int minBytes;
+    private final List<PartitionRead> reads;
+
+    /** The partition of each element of {@link #wanted} at the last read, or null if this broker did not serve it. */
+    private final @Nullable Partition[] replicas;
+
+    /** Null unless the request is that of a follower. */
+    private final @Nullable FetchThrottle throttle;
+
+    private final @Nullable ReplicaSelector selector;
+    private boolean isFirstRead = true;
+    private long readBytes;
+
+    FetchRead(
+            ApiContext context,
+            DecodedRequest.Fetch decoded,
+            FetchSessions.SessionLookup found,
+            RequestContext requestContext,
+            RequestTimer.TimedRequest timedRequest) {
+        FetchRequest request = decoded.request();
+        this.context = context;
+        this.timedRequest = timedRequest;
+        this.decoded = decoded;
+        this.requestContext = requestContext;
+        this.session = found.session();
+        this.isIncremental = found.isIncremental();
+        this.wanted = session == null ? request.partitions() : session.wanted();
+        this.isolation = request.replicaId() >= 0 && context.isInterBroker()
+                ? IsolationLevel.FOLLOWER
+                : request.isolationLevel() == READ_COMMITTED
+                        ? IsolationLevel.READ_COMMITTED
+                        : IsolationLevel.READ_UNCOMMITTED;
+        int allowedBytes = Math.min(
+                context.config().fetch().maxBytes(), requestContext.throttle().maxFetchBytes());
+        this.maxBytes = Math.min(request.maxBytes(), allowedBytes);
+        this.minBytes = Math.min(request.minBytes(), maxBytes);
+        this.reads = new ArrayList<>(wanted.size());
+        this.replicas = new Partition[wanted.size()];
+        this.throttle = isolation == IsolationLevel.FOLLOWER ? new FetchThrottle(request.replicaId()) : null;
+        this.selector = ReplicaSelector.of(context, request);
+    }
+
+    /** Returns how long the request waits. The wait ends early when the throttle allows withheld records. */
+    long waitMs() {
+        return throttle == null ? maxWaitMs() : Math.min(maxWaitMs(), throttle.delayMs());
+    }
+
+    private int maxWaitMs() {
+        return decoded.request().maxWaitMs();
+    }
+
+    /** Reports the end of the request, whether it was answered or cancelled. */
+    void ended() {
+        timedRequest.ended(maxWaitMs());
+    }
+
+    /** Returns the existing partitions, which may receive further records. */
+    List<Partition> partitions() {
+        List<Partition> partitions = new ArrayList<>(wanted.size());
+        for (Partition partition : replicas) {
+            if (partition != null) {
+                partitions.add(partition);
+            }
+        }
+        return partitions;
+    }
+
+    /** Returns false if another read would still find neither records nor an error. It only compares offsets. */
+    boolean mayComplete() {
+        for (int i = 0; i < replicas.length; i++) {
+            Partition partition = replicas[i];
+            if (partition == null
+                    || partition.isClosed()
+                    || hasAwaitedHighWatermark(partition, wanted.get(i))
+                    || wanted.get(i).fetchOffset() < partition.readableEnd(isolation)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasAwaitedHighWatermark(Partition partition, FetchRequest.FetchPartition each) {
+        return isolation == IsolationLevel.FOLLOWER
+                && each.highWatermark() < Math.min(each.fetchOffset(), partition.highWatermark());
+    }
+
+    /** Reads all partitions. Returns whether the response can be sent now. If not, releases what was read. */
+    boolean tryRead() {
+        boolean isEnough = read();
+        if (!isEnough) {
+            // Each slice keeps its segment file open.
+            release();
+        }
+        return isEnough;
+    }
+
+    private boolean read() {
+        release();
+        if (throttle != null) {
+            throttle.reset();
+        }
+        int leftBytes = maxBytes;
+        var authorization = new FetchAuthorization(context, requestContext.permissions(), decoded.request());
+        long bytes = 0;
+        boolean isUrgent = false;
+        boolean isAnyHere = false;
+        for (int i = 0; i < replicas.length; i++) {
+            FetchRequest.FetchPartition each = wanted.get(i);
+            ErrorCode refusal = authorization.check(each.topic());
+            if (!refusal.isNone()) {
+                reads.add(PartitionRead.unknown(each, refusal));
+                continue;
+            }
+            Partition partition = find(each);
+            replicas[i] = partition;
+            int leaderId = partition == null && selector != null
+                    ? selector.preferredLeader(each)
+                    : ReplicaSelector.THIS_BROKER;
+            if (leaderId != ReplicaSelector.THIS_BROKER) {
+                reads.add(PartitionRead.redirected(each, leaderId, null));
+                isAnyHere = true;
+                continue;
+            }
+            if (partition == null) {
+                ErrorCode error = context.errorOfMissing(each.topic(), each.partition());
+                reads.add(PartitionRead.unknown(each, error));
+                // A follower may know of a new partition before its leader does.
+                isUrgent |= error == ErrorCode.NOT_LEADER_OR_FOLLOWER || isolation == IsolationLevel.FOLLOWER;
+                continue;
+            }
+            isAnyHere = true;
+            PartitionRead read = readPartition(partition, each, Math.min(each.maxBytes(), leftBytes), bytes == 0);
+            reads.add(read);
+            bytes += read.bytes();
+            leftBytes = Math.max(0, leftBytes - read.bytes());
+            isUrgent |= read.isUrgent() || hasAwaitedHighWatermark(partition, each);
+        }
+        isFirstRead = false;
+        readBytes = bytes;
+        return maxWaitMs() <= 0 || !isAnyHere || bytes >= minBytes || isUrgent;
+    }
+
+    private PartitionRead readPartition(
+            Partition partition, FetchRequest.FetchPartition each, int limitBytes, boolean mayExceed) {
+        FetchCheck check = check(partition, each);
+        if (selector != null && check.isValid()) {
+            int followerId = selector.preferredFollower(partition, each.fetchOffset());
+            if (followerId != ReplicaSelector.THIS_BROKER) {
+                return PartitionRead.redirected(each, followerId, partition);
+            }
+        }
+        if (throttle == null || !check.isValid() || !throttle.isLimited(partition, each.fetchOffset())) {
+            return PartitionRead.read(partition, each, isolation, limitBytes, mayExceed, check);
+        }
+        int allowedBytes = throttle.leftBytes(partition);
+        PartitionRead read = PartitionRead.read(
+                partition, each, isolation, Math.min(limitBytes, allowedBytes), mayExceed && allowedBytes > 0, check);
+        throttle.onRead(read.bytes());
+        return read;
+    }
+
+    /** Checks a position. That of a follower is reported to the leader once, when the request arrives. */
+    private FetchCheck check(Partition partition, FetchRequest.FetchPartition each) {
+        FetchCheck check = isolation == IsolationLevel.FOLLOWER
+                ? partition.checkFollowerFetch(each.currentLeaderEpoch(), each.fetchOffset(), each.lastFetchedEpoch())
+                : partition.checkFetch(each.currentLeaderEpoch(), each.fetchOffset(), each.lastFetchedEpoch());
+        Leadership leadership = partition.leadership();
+        if (!isFirstRead || isolation != IsolationLevel.FOLLOWER || leadership == null || !check.isValid()) {
+            return check;
+        }
+        FetchRequest request = decoded.request();
+        return new FetchCheck(
+                leadership.onFetch(new FollowerFetch(
+                        request.replicaId(), request.replicaEpoch(), each.fetchOffset(), each.logStartOffset())),
+                null);
+    }
+
+    private @Nullable Partition find(FetchRequest.FetchPartition each) {
+        Partition replica = context.replica(each.topic(), each.partition());
+        if (replica == null || replica.isLeader() || decoded.request().replicaId() == FetchRequest.DEBUGGING_CONSUMER) {
+            return replica;
+        }
+        if (selector == null || !selector.mayRead(replica, each.fetchOffset())) {
+            return null;
+        }
+        replica.markRead();
+        return replica;
+    }
+
+    /** Builds the response from the last result, and releases the result. */
+    Payload toResponse() {
+        if (reads.isEmpty()) {
+            read();
+        }
+        if (!requestContext.throttle().admitFetch(readBytes)) {
+            return withheld();
+        }
+        List<FetchedPartition> responses = new ArrayList<>(reads.size());
+        try {
+            List<NodeEndpoint> endpoints = addTo(responses);
+            int sessionId = session == null ? FetchSession.NO_SESSION : session.id();
+            return FetchResponse.encode(
+                    decoded.header(),
+                    requestContext.throttle().throttleMs(),
+                    ErrorCode.NONE,
+                    sessionId,
+                    responses,
+                    endpoints);
+        } catch (RuntimeException | Error outOfMemory) {
+            responses.forEach(FetchedPartition::release);
+            throw outOfMemory;
+        } finally {
+            release();
+        }
+    }
+
+    /** Returns a response without partitions, for a client that has exceeded its quota (KIP-219). It does not begin a session. */
+    private Payload withheld() {
+        release();
+        if (session != null && !isIncremental) {
+            context.fetchSessions().remove(session.id());
+        }
+        int sessionId = session != null && isIncremental ? session.id() : FetchSession.NO_SESSION;
+        return FetchResponse.encode(
+                decoded.header(),
+                requestContext.throttle().throttleMs(),
+                ErrorCode.NONE,
+                sessionId,
+                List.of(),
+                List.of());
+    }
+
+    /** Returns whether a partition's records may be copied into a response that has {@code copiedBytes} of copies. */
+    static boolean mayCopy(int bytes, int copiedBytes, int sendfileMinBytes) {
+        return bytes < sendfileMinBytes && bytes <= MAX_COPIED_BYTES - copiedBytes;
+    }
+
+    /**
+     * Adds the results of all partitions to {@code responses}. Returns the addresses of the leaders that they name.
+     */
+    private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
+        List<NodeEndpoint> endpoints = new ArrayList<>();
+        int copiedBytes = 0;
+        int sendfileMinBytes = context.config().fetch().sendfileMinBytes();
+        for (int i = 0; i < replicas.length; i++) {
+            PartitionRead read = reads.get(i);
+            Partition partition = replicas[i];
+            if (throttle != null && partition != null) {
+                throttle.onSent(partition, wanted.get(i).fetchOffset(), read.bytes());
+            }
+            boolean mayCopy = mayCopy(read.bytes(), copiedBytes, sendfileMinBytes);
+            copiedBytes += mayCopy ? read.bytes() : 0;
+            FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);
+            timedRequest.error(response.error());
+            if (response.error() == ErrorCode.FENCED_LEADER_EPOCH
+                    || response.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
+                nameLeader(response, endpoints);
+            }
+            if (session == null || session.updateSent(response) || !isIncremental) {
+                responses.add(response);
+            }
+        }
+        return endpoints;
+    }
+
+    private void nameLeader(FetchedPartition response, List<NodeEndpoint> endpoints) {
+        PartitionImage state = context.stateOf(response.topic(), response.partition());
+        NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
+        if (state != null && leader != null) {
+            response.currentLeader(state.leader(), state.leaderEpoch());
+            if (!endpoints.contains(leader)) {
+                endpoints.add(leader);
+            }
+        }
+    }
+
+    /** Releases the last result. */
+    void release() {
+        reads.forEach(PartitionRead::release);
+        reads.clear();
+    }
+}

@@ -1,0 +1,37 @@
+package io.splashdam.server.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Creates and combines the results of asynchronous operations. */
+final class Futures {
+    private Futures() {}
+
+    /** Returns a completed stage. */
+    static <R> CompletionStage<R> completed(R response) {
+        return CompletableFuture.completedFuture(response);
+    }
+
+    /**
+     * Completes when all parts have completed. Passes their results to {@code combine}, in the order of {@code parts}.
+     */
+    static <T, R> CompletionStage<R> combine(List<? extends CompletionStage<T>> parts, Function<List<T>, R> combine) {
+        CompletableFuture<?>[] futures = new CompletableFuture<?>[parts.size()];
+        List<CompletableFuture<T>> results = new ArrayList<>(parts.size());
+        for (int i = 0; i < futures.length; i++) {
+            CompletableFuture<T> future = parts.get(i).toCompletableFuture();
+            futures[i] = future;
+            results.add(future);
+        }
+        return CompletableFuture.allOf(futures).thenApply(done -> {
+            List<T> values = new ArrayList<>(results.size());
+            for (CompletableFuture<T> result : results) {
+                values.add(result.join());
+            }
+            return combine.apply(values);
+        });
+    }
+}

@@ -1,0 +1,38 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Heartbeat (key 12), versions 0 to 4: keeps a member in its group. The response tells the member when the group
+ * rebalances.
+ *
+ * <p>Version 1 adds the throttle time, and version 3 static members. Version 4 is flexible.
+ *
+ * <p>Requires READ on the group.
+ */
+final class Heartbeat implements RequestHandler<HeartbeatRequestData> {
+    private final ApiContext context;
+
+    Heartbeat(ApiContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(HeartbeatRequestData request, RequestContext requestContext) {
+        if (!requestContext.permissions().authorizeGroup(AclOperation.READ, request.groupId())) {
+            return Futures.completed(
+                    new HeartbeatResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
+        }
+
+        return context.groups()
+                .heartbeat(new HeartbeatRequest(
+                        request.groupId(), request.generationId(), request.memberId(), request.groupInstanceId()))
+                .thenApply(error -> new HeartbeatResponseData().setErrorCode(error.code()));
+    }
+}

@@ -1,0 +1,97 @@
+package io.splashdam.server.api;
+
+import com.google.re2j.Pattern;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.coordinator.group.consumer.TopicRegexes;
+import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
+import io.splashdam.broker.coordinator.transaction.ListedTransactions;
+import io.splashdam.broker.coordinator.transaction.Transaction;
+import io.splashdam.broker.coordinator.transaction.TransactionState;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * ListTransactions (key 66), versions 0 to 2: returns the transactional ids of this coordinator and the states of their
+ * transactions.
+ *
+ * <p>Version 1 can filter by the time that a transaction has been open (KIP-994). Version 2 can filter by a regular
+ * expression in RE2 syntax, which must match the whole transactional id (KIP-1152).
+ *
+ * <p>It only returns the transactional ids on which the client has DESCRIBE.
+ */
+final class ListTransactions implements RequestHandler<ListTransactionsRequestData> {
+    private final ApiContext context;
+
+    ListTransactions(ApiContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(
+            ListTransactionsRequestData request, RequestContext requestContext) {
+        String text = Objects.requireNonNullElse(request.transactionalIdPattern(), "");
+        if (!TopicRegexes.isValid(text)) {
+            return Futures.completed(
+                    new ListTransactionsResponseData().setErrorCode(ErrorCode.INVALID_REGULAR_EXPRESSION.code()));
+        }
+        Pattern pattern = text.isEmpty() ? null : Pattern.compile(text);
+        long nowMs = context.clock().millis();
+        return context.transactions().list().thenApply(listed -> {
+            var response = toWire(request, listed, pattern, nowMs);
+            response.transactionStates()
+                    .removeIf(each -> !requestContext
+                            .permissions()
+                            .allows(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, each.transactionalId()));
+            return response;
+        });
+    }
+
+    private static ListTransactionsResponseData toWire(
+            ListTransactionsRequestData request, ListedTransactions listed, @Nullable Pattern pattern, long nowMs) {
+        ListTransactionsResponseData response = new ListTransactionsResponseData();
+        Set<TransactionState> states = new HashSet<>();
+        for (String name : request.stateFilters()) {
+            TransactionState state = TransactionState.of(name);
+            if (state == null) {
+                response.unknownStateFilters().add(name);
+            } else {
+                states.add(state);
+            }
+        }
+        if (!listed.error().isNone()) {
+            return response.setErrorCode(listed.error().code());
+        }
+        for (DescribedTransaction each : listed.transactions()) {
+            Transaction transaction = each.transaction();
+            boolean isNamed = pattern == null || pattern.matches(each.transactionalId());
+            if (transaction != null && isNamed && isWanted(request, states, transaction, nowMs)) {
+                response.transactionStates()
+                        .add(new ListTransactionsResponseData.TransactionState()
+                                .setTransactionalId(each.transactionalId())
+                                .setProducerId(transaction.producerId())
+                                .setTransactionState(transaction.state().kafkaName()));
+            }
+        }
+        return response;
+    }
+
+    private static boolean isWanted(
+            ListTransactionsRequestData request, Set<TransactionState> states, Transaction transaction, long nowMs) {
+        return (request.stateFilters().isEmpty() || states.contains(transaction.state()))
+                && (request.producerIdFilters().isEmpty()
+                        || request.producerIdFilters().contains(transaction.producerId()))
+                && isOpenFor(request.durationFilter(), transaction, nowMs);
+    }
+
+    private static boolean isOpenFor(long durationMs, Transaction transaction, long nowMs) {
+        return durationMs < 0 || transaction.isPending() && nowMs - transaction.startMs() > durationMs;
+    }
+}

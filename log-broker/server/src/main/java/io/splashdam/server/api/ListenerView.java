@@ -1,0 +1,101 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.BrokerImage;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.Membership;
+import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.cluster.PartitionImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The brokers of an image, as the clients of one listener see them. A single node is the only broker. Immutable. */
+final class ListenerView {
+    private static final int NO_CONTROLLER = -1;
+
+    private final ClusterImage image;
+    private final Map<Integer, ListedBroker> brokers = new TreeMap<>();
+
+    /** A broker that has the listener, with the address that it advertises there. */
+    record ListedBroker(Node node, @Nullable String rack, boolean isFenced) {}
+
+    ListenerView(ClusterImage image, String listener, Node self) {
+        this.image = image;
+        Membership membership = image.membership();
+        if (membership == null) {
+            brokers.put(self.id(), new ListedBroker(self, null, false));
+            return;
+        }
+        for (BrokerImage broker : membership.brokers().values()) {
+            Node node = broker.listeners().get(listener);
+            if (node != null) {
+                brokers.put(broker.id(), new ListedBroker(node, broker.rack(), broker.isFenced()));
+            }
+        }
+    }
+
+    /** Returns the view of the current image. */
+    static ListenerView of(ApiContext context) {
+        return new ListenerView(
+                context.image().get(), context.listener(), context.node().get());
+    }
+
+    ClusterImage image() {
+        return image;
+    }
+
+    /** Returns the brokers in the order of their ids. */
+    List<ListedBroker> brokers(boolean includesFenced) {
+        List<ListedBroker> listed = new ArrayList<>();
+        for (ListedBroker broker : brokers.values()) {
+            if (includesFenced || !broker.isFenced()) {
+                listed.add(broker);
+            }
+        }
+        return listed;
+    }
+
+    /**
+     * Returns the broker to which clients send requests for the controller. Every broker forwards them (KIP-590). Kafka
+     * picks one at random; this broker is the better choice, because the client is known to reach it.
+     */
+    int controllerId() {
+        if (isOnline(image.nodeId())) {
+            return image.nodeId();
+        }
+        List<ListedBroker> online = brokers(false);
+        return online.isEmpty() ? NO_CONTROLLER : online.get(0).node().id();
+    }
+
+    /** Returns the id of the leader, or {@link PartitionImage#NO_LEADER} if there is none or it lacks the listener. */
+    int leaderOf(PartitionImage partition) {
+        return brokers.containsKey(partition.leader()) ? partition.leader() : PartitionImage.NO_LEADER;
+    }
+
+    /** Returns the replicas whose brokers are fenced, are not registered, or lack the listener. */
+    List<Integer> offline(List<Integer> replicas) {
+        return select(replicas, false);
+    }
+
+    /** Returns the replicas that are not {@link #offline}. */
+    List<Integer> online(List<Integer> replicas) {
+        return select(replicas, true);
+    }
+
+    private List<Integer> select(List<Integer> replicas, boolean isOnline) {
+        List<Integer> selected = new ArrayList<>();
+        for (int replica : replicas) {
+            if (isOnline(replica) == isOnline) {
+                selected.add(replica);
+            }
+        }
+        return selected;
+    }
+
+    private boolean isOnline(int id) {
+        ListedBroker broker = brokers.get(id);
+        return broker != null && !broker.isFenced();
+    }
+}

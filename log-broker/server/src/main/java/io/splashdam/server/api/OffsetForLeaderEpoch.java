@@ -1,0 +1,72 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.log.EpochEnd;
+import io.splashdam.broker.partition.Partition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
+import org.apache.kafka.common.protocol.ApiMessage;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * OffsetForLeaderEpoch (key 23), versions 2 to 4: returns the end offset of a leader epoch (KIP-101, KIP-320).
+ *
+ * <p>Version 2 checks the client's current leader epoch. Version 3 adds the replica id. Version 4 is flexible.
+ *
+ * <p>Requires DESCRIBE on each topic, or CLUSTER_ACTION.
+ */
+final class OffsetForLeaderEpoch implements RequestHandler<OffsetForLeaderEpochRequestData> {
+    private final ApiContext context;
+
+    OffsetForLeaderEpoch(ApiContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public CompletionStage<? extends ApiMessage> handle(
+            OffsetForLeaderEpochRequestData request, RequestContext requestContext) {
+        Permissions permissions = requestContext.permissions();
+
+        OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        for (OffsetForLeaderTopic topic : request.topics()) {
+            OffsetForLeaderTopicResult result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
+            boolean isAllowed = permissions.allowsCluster(AclOperation.CLUSTER_ACTION)
+                    || permissions.authorizeTopic(AclOperation.DESCRIBE, topic.topic());
+            for (OffsetForLeaderPartition wanted : topic.partitions()) {
+                result.partitions()
+                        .add(
+                                isAllowed
+                                        ? endOf(topic.topic(), wanted)
+                                        : new EpochEndOffset()
+                                                .setPartition(wanted.partition())
+                                                .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+            }
+            response.topics().add(result);
+        }
+        return Futures.completed(response);
+    }
+
+    private EpochEndOffset endOf(String topic, OffsetForLeaderPartition wanted) {
+        EpochEndOffset response = new EpochEndOffset().setPartition(wanted.partition());
+        Partition partition = context.partition(topic, wanted.partition());
+        if (partition == null) {
+            return response.setErrorCode(
+                    context.errorOfMissing(topic, wanted.partition()).code());
+        }
+        ErrorCode error = partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
+        if (!error.isNone()) {
+            return response.setErrorCode(error.code());
+        }
+        EpochEnd end = partition.endOffsetForEpoch(wanted.leaderEpoch());
+        if (partition.isClosed()) {
+            return response.setErrorCode(partition.errorWhenClosed().code());
+        }
+        return response.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+    }
+}

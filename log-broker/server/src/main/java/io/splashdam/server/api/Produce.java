@@ -1,0 +1,225 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.PartitionImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.net.Frame;
+import io.splashdam.server.net.PendingResponse;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.BatchCheck;
+import io.splashdam.broker.record.BatchCheckResult;
+import io.splashdam.broker.record.BatchRules;
+import io.splashdam.broker.record.Compression;
+import io.splashdam.broker.record.CompressionConversion;
+import io.splashdam.broker.ring.PartitionBatches;
+import io.splashdam.server.wire.DecodedRequest;
+import io.splashdam.server.wire.NodeEndpoint;
+import io.splashdam.server.wire.ProduceRequest;
+import io.splashdam.server.wire.ProduceResponse;
+import io.splashdam.server.wire.ProduceResponse.RecordError;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Produce (key 0), versions 3 to 13: appends record batches to partitions.
+ *
+ * <p>Version 3 requires record format 2. Version 5 returns the log start offset. Version 7 supports zstd. Version 8
+ * returns an error message and the records that caused the error (KIP-467). Version 9 is flexible. Version 10 returns
+ * the current leader (KIP-951). From version 12, Produce requests add partitions to the producer's transaction
+ * (KIP-890). Version 13 uses topic ids instead of names (KIP-516).
+ *
+ * <p>The timeout limits the wait for the in-sync replicas.
+ *
+ * <p>This class validates requests. {@link ProduceInFlight} then passes them to the ring.
+ *
+ * <p>Requires WRITE on each topic, and on the transactional id if there is one.
+ */
+final class Produce {
+    private static final int FIRST_WITH_ZSTD = 7;
+    private static final short ALL = -1;
+    private static final short NONE = 0;
+    private static final short LEADER = 1;
+
+    private final ApiContext context;
+    private final TopicRules rules;
+
+    /** Buffers for validation and conversion. Each event loop has its own. */
+    private final ThreadLocal<ThreadBuffers> threadBuffers = ThreadLocal.withInitial(ThreadBuffers::new);
+
+    private static final class ThreadBuffers {
+        private final BatchCheck check = new BatchCheck();
+
+        /** Needs no limit of its own, because the validation has already limited the decompressed size. */
+        private final CompressionConversion conversion = new CompressionConversion(Integer.MAX_VALUE - 8);
+    }
+
+    Produce(ApiContext context) {
+        this.context = context;
+        this.rules = new TopicRules(context.dynamicConfig());
+    }
+
+    /** Validates a request and appends its batches. Takes ownership of {@code frame}, which contains the records. */
+    void handle(
+            Connection connection,
+            PendingResponse pendingResponse,
+            Frame frame,
+            DecodedRequest.Produce decoded,
+            RequestContext requestContext,
+            RequestTimer.TimedRequest timedRequest) {
+        ProduceResponse response = new ProduceResponse(decoded.request());
+        int throttleMs = requestContext.throttle().throttleMs();
+        @Nullable PartitionBatches[] rows;
+        @Nullable ProducedTransaction transaction;
+        try {
+            rows = check(decoded.request(), response, requestContext.permissions());
+            transaction = transactionOf(decoded.request(), rows, response);
+        } catch (RuntimeException unexpected) {
+            frame.release();
+            throw unexpected;
+        }
+        new ProduceInFlight(
+                        connection,
+                        pendingResponse,
+                        frame,
+                        decoded,
+                        response,
+                        rows,
+                        transaction,
+                        context.ring(),
+                        timedRequest)
+                .start(throttleMs);
+    }
+
+    private @Nullable ProducedTransaction transactionOf(
+            ProduceRequest request, @Nullable PartitionBatches[] rows, ProduceResponse response) {
+        String id = request.transactionalId();
+        ProducedTransaction transaction =
+                id == null ? null : ProducedTransaction.of(context.verifier(), id, request.version(), rows);
+        if (transaction != null) {
+            for (int row = 0; row < rows.length; row++) {
+                PartitionBatches append = rows[row];
+                if (append != null && transaction.isOfOtherProducer(append)) {
+                    response.fail(
+                            row,
+                            ErrorCode.INVALID_PRODUCER_ID_MAPPING,
+                            "All batches of a transactional request must have the same producer id and epoch.");
+                    rows[row] = null;
+                }
+            }
+        }
+        return transaction;
+    }
+
+    /**
+     * Validates all partitions of a request. Returns the batches to append, with null for each partition that was
+     * rejected. The errors are in {@code response}.
+     */
+    private @Nullable PartitionBatches[] check(
+            ProduceRequest request, ProduceResponse response, Permissions permissions) {
+        @Nullable
+        PartitionBatches[] rows = new PartitionBatches[request.partitions().size()];
+        long nowMs = context.clock().millis();
+        String id = request.transactionalId();
+        boolean isAllowed = id == null || permissions.authorizeTransaction(AclOperation.WRITE, id);
+        for (int row = 0; row < rows.length; row++) {
+            if (isAllowed) {
+                rows[row] = check(request, row, response, permissions, nowMs);
+            } else {
+                response.fail(row, ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, null);
+            }
+        }
+        return rows;
+    }
+
+    private @Nullable PartitionBatches check(
+            ProduceRequest request, int row, ProduceResponse response, Permissions permissions, long nowMs) {
+        ProduceRequest.ProducePartition wanted = request.partitions().get(row);
+        TopicImage topic = context.topic(wanted.topic());
+        ErrorCode refusal =
+                Refusals.ofTopic(permissions, AclOperation.WRITE, wanted.topic().name(), topic);
+        if (!refusal.isNone()) {
+            response.fail(row, refusal, null);
+            return null;
+        }
+        Partition partition = topic == null ? null : context.partitions().leader(topic.id(), wanted.partition());
+        if (topic == null || partition == null) {
+            refuseMissing(wanted, row, response);
+            return null;
+        }
+        if (request.acks() != ALL && request.acks() != NONE && request.acks() != LEADER) {
+            response.fail(
+                    row,
+                    ErrorCode.INVALID_REQUIRED_ACKS,
+                    "acks=" + request.acks() + " is invalid; it must be -1, 0 or 1.");
+            return null;
+        }
+        if (topic.isInternal()) {
+            response.fail(
+                    row,
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
+                    "Clients cannot write to the internal topic " + topic.name() + ".");
+            return null;
+        }
+        ByteBuffer valid = validRecords(rules.of(topic), request, row, response, nowMs);
+        return valid == null ? null : new PartitionBatches(partition, valid);
+    }
+
+    /** Names the leader if there is another one, so that the producer retries there without a delay (KIP-951). */
+    private void refuseMissing(ProduceRequest.ProducePartition wanted, int row, ProduceResponse response) {
+        ErrorCode error = context.errorOfMissing(wanted.topic(), wanted.partition());
+        PartitionImage state = context.stateOf(wanted.topic(), wanted.partition());
+        NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
+        if (error == ErrorCode.NOT_LEADER_OR_FOLLOWER && state != null && leader != null) {
+            response.failWithLeader(row, error, state.leader(), state.leaderEpoch());
+            response.endpoints(List.of(leader));
+        } else {
+            response.fail(row, error, null);
+        }
+    }
+
+    /** Validates the records and converts them to the topic's compression type. Returns null if they were rejected. */
+    private @Nullable ByteBuffer validRecords(
+            TopicRules.Rules rules, ProduceRequest request, int row, ProduceResponse response, long nowMs) {
+        ByteBuffer records = request.partitions().get(row).records();
+        if (records == null) {
+            response.fail(row, ErrorCode.INVALID_RECORD, "There are no records.");
+            return null;
+        }
+        BatchRules allowed = rules.batches()
+                .forRequest(request.version() >= FIRST_WITH_ZSTD, request.transactionalId() != null, false);
+        ThreadBuffers own = threadBuffers.get();
+        BatchCheckResult checkResult = own.check.check(records, allowed, nowMs);
+        if (checkResult instanceof BatchCheckResult.Rejected rejected) {
+            response.fail(row, rejected.error(), rejected.message(), toWire(rejected.recordErrors()));
+            return null;
+        }
+        Compression codec = rules.codec();
+        if (codec == null) {
+            return records;
+        }
+        ByteBuffer converted = own.conversion.convert(records, codec);
+        // A Produce request contains one batch for each partition.
+        if (converted.remaining() > allowed.maxMessageBytes()) {
+            response.fail(
+                    row,
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "The batch has " + converted.remaining() + " bytes after its conversion to " + codec
+                            + ", more than max.message.bytes=" + allowed.maxMessageBytes() + ".");
+            return null;
+        }
+        return converted;
+    }
+
+    private static List<RecordError> toWire(List<BatchCheckResult.RecordError> errors) {
+        List<RecordError> records = new ArrayList<>(errors.size());
+        for (BatchCheckResult.RecordError error : errors) {
+            records.add(new RecordError(error.index(), error.message()));
+        }
+        return records;
+    }
+}

@@ -1,0 +1,12 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.access.Permissions;
+
+/**
+ * The client that sent a request, and the request's version.
+ *
+ * @param version the version of the request and its response
+ * @param clientId the client's {@code client.id}; may be empty
+ * @param host the client's address in Java's format, such as {@code /127.0.0.1}
+ */
+record RequestContext(short version, String clientId, String host, Permissions permissions, RequestThrottle throttle) {}

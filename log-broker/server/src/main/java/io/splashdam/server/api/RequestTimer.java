@@ -1,0 +1,71 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.wire.RequestHeader;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** Measures how long requests take and notifies the listeners. Thread-safe. */
+public final class RequestTimer {
+    private final LongSupplier nanoClock;
+    private final List<RequestListener> listeners;
+
+    /**
+     * Creates a watch.
+     *
+     * @param nanoClock returns the time in nanoseconds, like {@link System#nanoTime}
+     */
+    public RequestTimer(LongSupplier nanoClock, RequestListener... listeners) {
+        this.nanoClock = nanoClock;
+        this.listeners = List.of(listeners);
+    }
+
+    long nowNs() {
+        return nanoClock.getAsLong();
+    }
+
+    /** Called when a request was received. */
+    TimedRequest begin(RequestHeader header, Connection connection) {
+        for (int i = 0; i < listeners.size(); i++) {
+            listeners.get(i).onReceived(header);
+        }
+        return new TimedRequest(header, connection, nanoClock.getAsLong());
+    }
+
+    /** A request that is being handled. {@code ended} must be called once. */
+    final class TimedRequest {
+        private final RequestHeader header;
+        private final Connection connection;
+        private final long startNs;
+
+        private TimedRequest(RequestHeader header, Connection connection, long startNs) {
+            this.header = header;
+            this.connection = connection;
+            this.startNs = startNs;
+        }
+
+        void error(ErrorCode error) {
+            if (!error.isNone()) {
+                error(error.code());
+            }
+        }
+
+        void error(short errorCode) {
+            for (int i = 0; i < listeners.size(); i++) {
+                listeners.get(i).onError(header, errorCode);
+            }
+        }
+
+        void ended() {
+            ended(0);
+        }
+
+        void ended(long wantedWaitMs) {
+            long tookNs = nanoClock.getAsLong() - startNs;
+            for (int i = 0; i < listeners.size(); i++) {
+                listeners.get(i).onCompleted(header, connection, tookNs, wantedWaitMs);
+            }
+        }
+    }
+}

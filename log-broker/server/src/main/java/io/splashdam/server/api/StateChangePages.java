@@ -1,0 +1,43 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.history.HistoryFiles;
+import io.splashdam.broker.history.HistoryPage;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import io.splashdam.server.wire.TaggedFields;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the state-change log of a cluster's broker in a tagged field of DescribeLogDirs (ADR 30). */
+final class StateChangePages {
+    private static final Logger log = LoggerFactory.getLogger(StateChangePages.class);
+
+    private StateChangePages() {}
+
+    /** Returns the response, or null if the request does not ask for the log. */
+    static @Nullable CompletionStage<DescribeLogDirsResponseData> respond(
+            DescribeLogDirsRequestData request, ApiContext context) {
+        return TaggedFields.find(request, HistoryPage.TAG)
+                .flatMap(HistoryPage::decode)
+                .map(wanted ->
+                        CompletableFuture.supplyAsync(() -> read(wanted.number(), context), context.maintenance()))
+                .orElse(null);
+    }
+
+    private static DescribeLogDirsResponseData read(long minNumber, ApiContext context) {
+        var response = new DescribeLogDirsResponseData();
+        try {
+            HistoryPage page = HistoryFiles.read(context.directory().disk(), minNumber);
+            TaggedFields.add(response, HistoryPage.TAG, page.encode());
+        } catch (IOException e) {
+            log.error("Cannot read the directory {}", HistoryFiles.DIRECTORY, e);
+            response.setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());
+        }
+        return response;
+    }
+}

@@ -1,0 +1,32 @@
+package io.splashdam.server.console;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.server.net.TlsReplyLimit;
+import javax.net.ssl.SSLEngine;
+
+/** Serves HTTP and HTTPS on the same port, so that health checks need no certificate. Owned by the connection's event loop. */
+final class OptionalTls extends ChannelInboundHandlerAdapter {
+    private static final byte HANDSHAKE_RECORD = 22;
+
+    private final HttpUsers users;
+
+    OptionalTls(HttpUsers users) {
+        this.users = users;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        SSLEngine engine = bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD ? users.newServerEngine() : null;
+        if (engine != null) {
+            context.pipeline().addAfter(context.name(), null, new SslHandler(engine));
+            context.pipeline().addFirst(new TlsReplyLimit());
+        }
+        context.pipeline().remove(this);
+        context.fireChannelRead(bytes);
+    }
+}

@@ -1,0 +1,30 @@
+package io.splashdam.server.net;
+
+import io.netty.buffer.PooledByteBufAllocator;
+
+/** Provides the buffer pool of the network layer. Thread-safe. */
+public final class Buffers {
+    private static final int PAGE_BYTES = 8192;
+
+    /** Netty's chunk size is the page size shifted left by this order: 8 KiB &lt;&lt; 9 = 4 MiB. */
+    private static final int CHUNK_ORDER = 9;
+
+    // Named explicitly, so that the arenas and chunks are known. It is not faster than Netty's default, the adaptive
+    // allocator (BuffersBenchmark). There are only direct arenas: record bytes never live on the heap.
+    private static final PooledByteBufAllocator POOL = new PooledByteBufAllocator(
+            true,
+            0,
+            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors())),
+            PAGE_BYTES,
+            CHUNK_ORDER,
+            PooledByteBufAllocator.defaultSmallCacheSize(),
+            PooledByteBufAllocator.defaultNormalCacheSize(),
+            false);
+
+    private Buffers() {}
+
+    /** Returns the pool from which the buffers of requests and responses are allocated. */
+    public static PooledByteBufAllocator pool() {
+        return POOL;
+    }
+}

@@ -1,0 +1,422 @@
+package io.splashdam.server.net;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Represents a client's connection: its requests in flight and the order of its responses.
+ *
+ * <p>Owned by its event loop. Any thread may call {@link #pause}, {@link #resume}, {@link #close}, {@link #execute},
+ * and read or set the attachment.
+ */
+// Futures are ignored, because Netty reports failures to the pipeline.
+@SuppressWarnings("FutureReturnValueIgnored")
+public final class Connection {
+    /** The principal of a client that has not authenticated. */
+    public static final String ANONYMOUS = "User:ANONYMOUS";
+
+    private final Channel channel;
+    private final SocketListener socketListener;
+    private final ListenerSettings settings;
+    private final FrameBudget budget;
+    private final FrameAssembler assembler;
+    private final ArrayDeque<PendingResponse> pendingResponses = new ArrayDeque<>();
+    private final AtomicInteger pauses = new AtomicInteger();
+    private final AtomicBoolean isWriteScheduled = new AtomicBoolean();
+    private final Runnable writeTask = this::writeScheduled;
+    private final Runnable advanceTask = this::advance;
+    private final String peer;
+    private final InetAddress address;
+    private volatile String principal = ANONYMOUS;
+
+    /** The limits that apply until the login, or null afterwards and on a listener without logins. */
+    private @Nullable PendingLogins logins;
+
+    /** Set by {@link #close}, so that frames that were received already are not processed while the socket closes. */
+    private volatile boolean isClosing;
+
+    /** Bytes of requests that have no response yet. */
+    private long heldBytes;
+
+    /** Responses that were handed to the socket but have not been written completely. */
+    private int unsentResponses;
+
+    /** Bytes of {@link #unsentResponses}. */
+    private long unsentBytes;
+
+    /**
+     * Size in bytes of the frame that the handler is processing. -1 if there is none, or if the handler has called
+     * {@link #expectResponse} for it.
+     */
+    private int currentFrameBytes = -1;
+
+    private boolean isReading;
+    private boolean isAdvancing;
+    private boolean isAwaitingBudget;
+    private boolean isDraining;
+    private boolean isClosed;
+
+    /** The listener's tick at the last traffic. See {@link #sweep}. */
+    private volatile long activeTick;
+
+    private volatile @Nullable Object attachment;
+
+    Connection(Channel channel, SocketListener socketListener, FrameAssembler assembler) {
+        this.channel = channel;
+        this.socketListener = socketListener;
+        this.settings = socketListener.settings();
+        this.budget = socketListener.budget();
+        this.assembler = assembler;
+        this.peer = String.valueOf(channel.remoteAddress());
+        this.address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+        this.activeTick = socketListener.tick();
+    }
+
+    /**
+     * Creates the pending response to the frame that is being processed. The order of these calls is the order of the
+     * responses. Must be called from within {@link FrameHandler#onFrame}, at most once a frame.
+     *
+     * @throws IllegalStateException if no frame is being processed, or if its response was created already
+     */
+    public PendingResponse expectResponse() {
+        if (currentFrameBytes < 0) {
+            throw new IllegalStateException(
+                    "Expected expect() once per frame and within onFrame, but " + this + " has no frame");
+        }
+        PendingResponse response = new PendingResponse(this, currentFrameBytes);
+        heldBytes += currentFrameBytes;
+        currentFrameBytes = -1;
+        pendingResponses.add(response);
+        return response;
+    }
+
+    /**
+     * Stops reading from this connection. Frames that were received already are not processed either. Calls nest:
+     * reading continues after as many calls of {@link #resume}.
+     */
+    public void pause() {
+        pauses.incrementAndGet();
+    }
+
+    /** Reverts one call of {@link #pause}. */
+    public void resume() {
+        int left = pauses.decrementAndGet();
+        if (left < 0) {
+            throw new IllegalStateException("Expected a pause for every resume of " + this + ", but there is one less");
+        }
+        if (left == 0) {
+            execute(advanceTask);
+        }
+    }
+
+    /** Closes the connection at once and logs the reason. Responses that have not been written are dropped. */
+    public void close(String reason) {
+        if (channel.isOpen() && !isClosing) {
+            isClosing = true;
+            socketListener.log().warn("closing connection " + peer + ": " + reason);
+            channel.close();
+        }
+    }
+
+    /** Returns whether the connection is still open. */
+    public boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    /** Returns the client's address and port. */
+    public String peer() {
+        return peer;
+    }
+
+    /** Returns the client's IP address. */
+    public InetAddress address() {
+        return address;
+    }
+
+    /** Returns the client's identity, such as {@code User:alice}. It does not change after the login. Thread-safe. */
+    public String principal() {
+        return principal;
+    }
+
+    /** Returns whether the client still has to complete its TLS handshake or login. Must be called on the event loop. */
+    public boolean isAwaitingLogin() {
+        return logins != null;
+    }
+
+    /** Sets the client's identity, and lifts the limits that apply before the login. Must be called on the event loop. */
+    public void loggedIn(String identity) {
+        principal = identity;
+        endLogin();
+    }
+
+    void beginLogin(PendingLogins pending) {
+        logins = pending;
+        assembler.checkLengths(frameBytes -> pending.refusal(this, frameBytes));
+        pending.add(this);
+    }
+
+    private void endLogin() {
+        if (logins != null) {
+            logins.remove(this);
+            logins = null;
+            assembler.checkLengths(null);
+        }
+    }
+
+    /** Returns the object that the layer above has attached to this connection, or null. */
+    public @Nullable Object attachment() {
+        return attachment;
+    }
+
+    /** Attaches an object of the layer above to this connection. Replaces the previous one. */
+    public void attach(Object state) {
+        attachment = state;
+    }
+
+    /**
+     * Runs {@code task} on the event loop of this connection. If the event loop has ended, closes the connection
+     * instead.
+     */
+    public void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException ended) {
+            channel.close();
+        }
+    }
+
+    /** Schedules {@code task} on the event loop after {@code delayMs}. Must be called on the event loop. */
+    public Future<?> schedule(Runnable task, long delayMs) {
+        return channel.eventLoop().schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    // ---- Called by the pipeline, on the event loop
+
+    void received(ByteBuf bytes) {
+        isReading = true;
+        assembler.received(bytes);
+        advance();
+    }
+
+    void readComplete() {
+        isReading = false;
+        activeTick = socketListener.tick();
+        advance();
+    }
+
+    void writabilityChanged() {
+        if (isAwaitingLogin() && !channel.isWritable()) {
+            // TLS answers some messages by itself, so the limits of responses do not cover them.
+            close("it does not read the responses to its handshake");
+        }
+        advance();
+    }
+
+    void closed() {
+        isClosed = true;
+        endLogin();
+        assembler.close();
+        PendingResponse response;
+        while ((response = pendingResponses.poll()) != null) {
+            response.discard();
+            response.releaseFrameBudget();
+        }
+        heldBytes = 0;
+    }
+
+    /**
+     * Stops reading, and closes the connection once all requests in flight have been answered and their responses
+     * written. Must be called on the event loop.
+     */
+    public void drain() {
+        isDraining = true;
+        advance();
+    }
+
+    /** Returns whether the connection has been idle long enough for {@link #sweep} to check it. Thread-safe. */
+    boolean isIdle(long tick, long tickMs) {
+        return (tick - activeTick) * tickMs >= Math.min(settings.receiveTimeoutMs(), settings.idleMs());
+    }
+
+    /**
+     * Closes the connection if it is idle or if the rest of a frame has not arrived in time. Does nothing while
+     * requests are in flight.
+     */
+    void sweep(long tick, long tickMs) {
+        long silentMs = (tick - activeTick) * tickMs;
+        if (isClosed || !pendingResponses.isEmpty() || pauses.get() > 0) {
+            return;
+        }
+        if (assembler.isInsideFrame() && silentMs >= settings.receiveTimeoutMs()) {
+            close("the rest of a request did not arrive within " + settings.receiveTimeoutMs()
+                    + " ms (request.receive.timeout.ms)");
+        } else if (silentMs >= settings.idleMs()) {
+            channel.close();
+        }
+    }
+
+    /** Called when a pending response has been completed. Thread-safe. */
+    void onResponseCompleted() {
+        // The caller may hold a lock or complete more responses, so further requests are never processed within this
+        // call.
+        boolean isAboutToWrite = channel.eventLoop().inEventLoop() && isAdvancing;
+        if (!isAboutToWrite && isWriteScheduled.compareAndSet(false, true)) {
+            execute(writeTask);
+        }
+    }
+
+    FrameBudget budget() {
+        return budget;
+    }
+
+    private void writeScheduled() {
+        isWriteScheduled.set(false);
+        advance();
+    }
+
+    /** Called when a response of {@code bytes} has been written, or when writing it has failed. */
+    void onResponseWritten(long bytes) {
+        unsentResponses--;
+        unsentBytes -= bytes;
+        activeTick = socketListener.tick();
+        if (isDraining || !channel.config().isAutoRead()) {
+            advance();
+        }
+    }
+
+    // ---- Processing frames and writing responses
+
+    /**
+     * Processes frames and writes responses until neither is possible, then decides whether to read from the socket.
+     */
+    private void advance() {
+        if (isAdvancing || isClosed) {
+            return;
+        }
+        isAdvancing = true;
+        try {
+            do {
+                processFrames();
+                // While a burst of bytes is being read, responses are collected for one flush at its end.
+            } while (!isReading && writeResponses());
+            // Netty's pool throws OutOfMemoryError when the direct memory is used up.
+        } catch (RuntimeException | OutOfMemoryError unexpected) {
+            socketListener.log().warn("closing connection " + peer, unexpected);
+            channel.close();
+        } finally {
+            isAdvancing = false;
+        }
+        if (!isClosed) {
+            updateReading();
+        }
+    }
+
+    /**
+     * Closes the connection, waits for memory or changes whether the socket is read, depending on where {@link
+     * #advance} had to stop.
+     */
+    private void updateReading() {
+        String violation = assembler.violation();
+        if (isDraining && pendingResponses.isEmpty() && unsentResponses == 0) {
+            channel.close();
+        } else if (violation != null) {
+            close(violation);
+        } else {
+            awaitBudget();
+            channel.config().setAutoRead(assembler.missingBudgetBytes() == 0 && canProcess());
+        }
+    }
+
+    private void awaitBudget() {
+        if (assembler.missingBudgetBytes() > 0 && !isAwaitingBudget) {
+            isAwaitingBudget = true;
+            budget.await(assembler.missingBudgetBytes(), () -> execute(this::budgetReturned));
+        }
+    }
+
+    private void budgetReturned() {
+        isAwaitingBudget = false;
+        advance();
+    }
+
+    private void processFrames() {
+        while (canProcess()) {
+            ByteBuf frame = assembler.next();
+            if (frame == null) {
+                return;
+            }
+            process(frame);
+        }
+    }
+
+    private boolean canProcess() {
+        return !isClosed
+                && !isClosing
+                && !isDraining
+                && pauses.get() == 0
+                && pendingResponses.size() + unsentResponses < settings.maxFramesPerConnection()
+                && heldBytes < settings.maxHeldBytesPerConnection()
+                && unsentBytes < settings.maxResponseBytesPerConnection();
+    }
+
+    private void process(ByteBuf frame) {
+        int bytes = frame.readableBytes();
+        currentFrameBytes = bytes;
+        try {
+            socketListener.handler().onFrame(this, new Frame(frame));
+        } catch (RuntimeException | Error unexpected) {
+            socketListener
+                    .log()
+                    .warn("closing connection " + peer + ": its request could not be processed", unexpected);
+            channel.close();
+        }
+        if (currentFrameBytes >= 0) {
+            budget.release(bytes);
+            currentFrameBytes = -1;
+        }
+    }
+
+    /**
+     * Writes all responses before the first pending one, with one flush. Returns whether there were any, including
+     * those that send nothing.
+     */
+    private boolean writeResponses() {
+        boolean hasResponded = false;
+        boolean hasWritten = false;
+        PendingResponse response;
+        while ((response = pendingResponses.peek()) != null) {
+            Payload payload = response.payload();
+            if (payload == null) {
+                break;
+            }
+            hasResponded = true;
+            pendingResponses.poll();
+            heldBytes -= response.frameBytes();
+            response.releaseFrameBudget();
+            if (payload != Payload.NONE) {
+                hasWritten = true;
+                unsentResponses++;
+                unsentBytes += payload.bytes();
+                payload.writeTo(channel, channel.newPromise().addListener(new PendingResponse.Written(this, payload)));
+            }
+        }
+        if (hasWritten) {
+            channel.flush();
+        }
+        return hasResponded;
+    }
+
+    @Override
+    public String toString() {
+        return "connection " + peer;
+    }
+}

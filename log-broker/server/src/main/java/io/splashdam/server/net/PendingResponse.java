@@ -1,0 +1,120 @@
+package io.splashdam.server.net;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Represents a pending response to one frame. Holds the frame's place in the order of its connection's responses.
+ *
+ * <p>Any thread may complete it, once. The event loop writes the response when all earlier ones are complete.
+ */
+public final class PendingResponse {
+    private static final VarHandle PAYLOAD;
+
+    static {
+        try {
+            PAYLOAD = MethodHandles.lookup().findVarHandle(PendingResponse.class, "payload", Payload.class);
+        } catch (ReflectiveOperationException impossible) {
+            throw new ExceptionInInitializerError(impossible);
+        }
+    }
+
+    private final Connection connection;
+    private final int frameBytes;
+    private final AtomicBoolean isBudgetReleased = new AtomicBoolean();
+
+    /** Null while the response is pending. {@link Payload#NONE} and {@link Payload#CLOSED} also mark it as complete. */
+    // Only accessed through PAYLOAD.
+    @SuppressWarnings("UnusedVariable")
+    private volatile @Nullable Payload payload;
+
+    PendingResponse(Connection connection, int frameBytes) {
+        this.connection = connection;
+        this.frameBytes = frameBytes;
+    }
+
+    /**
+     * Completes this response with {@code payload}. If the connection has closed, only releases {@code payload}.
+     *
+     * @throws IllegalStateException if a response was sent already
+     */
+    public void send(Payload payload) {
+        Payload before = (Payload) PAYLOAD.compareAndExchange(this, null, payload);
+        if (before == null) {
+            connection.onResponseCompleted();
+            return;
+        }
+        payload.release();
+        if (before != Payload.CLOSED) {
+            throw new IllegalStateException("Expected one response to a frame of " + connection + ", but got a second");
+        }
+    }
+
+    /** Completes this response without sending anything, for requests to which the client expects no response. */
+    public void completeEmpty() {
+        if (PAYLOAD.compareAndSet(this, null, Payload.NONE)) {
+            connection.onResponseCompleted();
+        }
+    }
+
+    /** Returns the connection that the frame came from. */
+    public Connection connection() {
+        return connection;
+    }
+
+    @Nullable
+    Payload payload() {
+        return payload;
+    }
+
+    int frameBytes() {
+        return frameBytes;
+    }
+
+    /**
+     * Returns the size of the request to {@code queued.max.request.bytes} before the response is written, because its frame
+     * has been released. The request still counts towards the limits of its connection. Thread-safe.
+     */
+    public void releaseFrameBudget() {
+        if (!isBudgetReleased.getAndSet(true)) {
+            connection.budget().release(frameBytes);
+        }
+    }
+
+    /**
+     * Releases the payload if it is complete but was not written. Called when the connection has closed; payloads sent
+     * later are released at once.
+     */
+    void discard() {
+        Payload waiting = (Payload) PAYLOAD.getAndSet(this, Payload.CLOSED);
+        if (waiting != null && waiting != Payload.NONE) {
+            waiting.release();
+        }
+    }
+
+    /**
+     * Notifies the connection and the payload when all bytes of a response have been written, or when writing them has
+     * failed.
+     */
+    static final class Written implements ChannelFutureListener {
+        private final Connection connection;
+        private final Payload payload;
+        private final long bytes;
+
+        Written(Connection connection, Payload payload) {
+            this.connection = connection;
+            this.payload = payload;
+            this.bytes = payload.bytes();
+        }
+
+        @Override
+        public void operationComplete(ChannelFuture future) {
+            payload.onSent();
+            connection.onResponseWritten(bytes);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** Tests that kill processes with SIGKILL and check what exists afterwards. */
-package io.splashdam.kill;

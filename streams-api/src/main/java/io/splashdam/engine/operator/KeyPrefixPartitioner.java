@@ -1,9 +1,0 @@
-package io.splashdam.engine.operator;
-
-import io.splashdam.engine.topology.SinkPartitioner;
-
-/**
- * Chooses the partition by the bytes of the key without the last {@code withoutLastBytes} bytes. All windows of a key
- * therefore go to the same partition.
- */
-public record KeyPrefixPartitioner(int withoutLastBytes) implements SinkPartitioner {}

@@ -1,8 +1,0 @@
-/**
- * The operators that join streams and tables by key. They build on {@code io.splashdam.engine.operator}, and are
- * owned by the thread of their task.
- */
-@NullMarked
-package io.splashdam.engine.operator.join;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The operators that maintain, transform and look up tables. They build on {@code io.splashdam.engine.operator}, and
- * are owned by the thread of their task.
- */
-@NullMarked
-package io.splashdam.engine.operator.table;
-
-import org.jspecify.annotations.NullMarked;

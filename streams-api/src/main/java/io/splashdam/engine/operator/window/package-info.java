@@ -1,8 +1,0 @@
-/**
- * The operators that aggregate records by time windows and sessions. They build on {@code
- * io.splashdam.engine.operator}, and are owned by the thread of their task.
- */
-@NullMarked
-package io.splashdam.engine.operator.window;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs an application's processor as an operator, and implements its context. Owned by the thread of the task. */
-@NullMarked
-package io.splashdam.engine.processor;
-
-import org.jspecify.annotations.NullMarked;

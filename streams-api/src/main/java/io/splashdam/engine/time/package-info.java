@@ -1,8 +1,0 @@
-/**
- * Combines the watermarks of a task's inputs, and implements the emit strategies. The package has no threads and no
- * I/O; a combined watermark is owned by the thread of its task.
- */
-@NullMarked
-package io.splashdam.engine.time;
-
-import org.jspecify.annotations.NullMarked;

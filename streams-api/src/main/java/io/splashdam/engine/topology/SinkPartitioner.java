@@ -1,7 +1,0 @@
-package io.splashdam.engine.topology;
-
-/**
- * Chooses the partition of each record that a sink writes. The graph only stores it; the package {@code operator} knows
- * how to call it.
- */
-public interface SinkPartitioner {}

@@ -1,7 +1,0 @@
-package io.splashdam.engine.topology;
-
-/**
- * Extracts the timestamp of each record that a source reads. The graph only stores it; the package {@code operator}
- * knows how to call it.
- */
-public interface SourceTimestampExtractor {}

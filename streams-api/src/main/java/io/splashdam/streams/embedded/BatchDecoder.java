@@ -1,0 +1,144 @@
+package io.splashdam.streams.embedded;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Column;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.runtime.SourceBatch;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes the record batches of one partition into columns that refer to the bytes that were read. Several uncompressed
+ * batches are combined. A compressed batch is returned alone, because the next one overwrites the memory into which it
+ * was decompressed.
+ *
+ * <p>Owned by its source.
+ */
+final class BatchDecoder {
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+    private final TopicPartition partition;
+    private final SourceBatch out = new SourceBatch();
+    private final BatchView view = new BatchView();
+    private final RecordCursor cursor = RecordCursor.skippingDamage();
+    private ByteBuffer batches = EMPTY;
+    private int at;
+    private long position;
+    private long endPosition;
+    private boolean hasMoved;
+
+    /**
+     * Creates a decoder.
+     *
+     * @param position offset at which to begin; earlier records are skipped
+     */
+    BatchDecoder(TopicPartition partition, long position) {
+        this.partition = partition;
+        this.position = position;
+    }
+
+    /**
+     * Sets the batches to decode next.
+     *
+     * @param endPosition the offset after the last record in {@code batches}
+     */
+    void setBatches(ByteBuffer batches, long endPosition) {
+        this.batches = batches;
+        this.at = batches.position();
+        this.endPosition = endPosition;
+    }
+
+    /** Discards the batches and continues at an offset, which the next result reports. */
+    void seek(long offset) {
+        setBatches(EMPTY, offset);
+        position = offset;
+        hasMoved = true;
+    }
+
+    boolean isEmpty() {
+        return at >= batches.limit();
+    }
+
+    /**
+     * Returns the next records, or null if all batches have been decoded. The result can be empty, for example after a
+     * transaction marker. It then only advances the position.
+     */
+    @Nullable
+    SourceBatch next() {
+        if (isEmpty() && position >= endPosition && !hasMoved) {
+            return null;
+        }
+        hasMoved = false;
+        int from = at;
+        RecordBatch records = out.begin(partition, position);
+        while (!isEmpty() && !records.isFull()) {
+            view.wrap(batches, at);
+            boolean isCompressed = view.compressionId() != 0;
+            if (isCompressed && records.count() > 0) {
+                break;
+            }
+            at += view.sizeBytes();
+            long next = view.nextOffset();
+            if (!view.isControl() && next > position) {
+                decode(records);
+            }
+            position = Math.max(position, next);
+            if (isCompressed && records.count() > 0) {
+                break;
+            }
+        }
+        if (isEmpty()) {
+            position = Math.max(position, endPosition);
+        }
+        out.end(position, at - (long) from);
+        return out;
+    }
+
+    private void decode(RecordBatch records) {
+        cursor.open(view);
+        Column keys = records.keys();
+        Column values = records.values();
+        RecordView record = cursor.record();
+        boolean isFirst = records.count() == 0;
+        while (cursor.next()) {
+            if (record.offset() < position) {
+                continue;
+            }
+            if (isFirst) {
+                records.borrow(record.buffer().array());
+                isFirst = false;
+            }
+            int shift = record.buffer().arrayOffset();
+            add(keys, record.keyPosition() + shift, record.keyBytes());
+            add(values, record.valuePosition() + shift, record.valueBytes());
+            records.endRow(record.timestampMs(), (int) (record.offset() - out.baseOffset()));
+            if (record.headerCount() > 0) {
+                records.setLastHeaders(headers(record));
+            }
+        }
+        SkippedRecords.report(partition.topic(), partition.partition(), view, cursor);
+    }
+
+    private static void add(Column column, int sliceAt, int length) {
+        if (length < 0) {
+            column.addNull();
+        } else {
+            column.addSlice(sliceAt, length);
+        }
+    }
+
+    private static List<Header> headers(RecordView record) {
+        List<Header> headers = new ArrayList<>(record.headerCount());
+        for (var header : record.headers()) {
+            headers.add(new RecordHeader(header.key(), header.value()));
+        }
+        return headers;
+    }
+}

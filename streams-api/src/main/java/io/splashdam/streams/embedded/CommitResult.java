@@ -1,0 +1,34 @@
+package io.splashdam.streams.embedded;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.broker.local.LocalException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Waits for the commit of an application that runs in the broker's process. */
+final class CommitResult {
+    private CommitResult() {}
+
+    /**
+     * Waits for the commit and returns its result. Exceptions of the broker are thrown unchanged.
+     *
+     * @throws LogAccessFailure if the group has members. These process the same records, so a restart would process
+     *     them twice.
+     */
+    static <T> T await(String group, CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof LocalException refused && refused.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
+                throw new LogAccessFailure(
+                        "Another instance of " + group + " runs elsewhere, as a member of the group " + group
+                                + ". This one cannot run in the broker's process at the same time. Stop the others,"
+                                + " or connect this one to the listener as well (KafkaCluster.at), or change its"
+                                + " application.id",
+                        refused);
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.splashdam.streams.embedded;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.OutOfRangePolicy;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.broker.local.GroupOffsets.Committed;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.state.changelog.ChangelogReader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Runs an application on a broker in the same process.
+ *
+ * <pre>{@code
+ * try (Splashdam splashdam = Splashdam.open(Path.of("data"));
+ *         StreamsApp app = new StreamsApp(topology, config, Embedded.on(splashdam))) {
+ *     app.start();
+ * }
+ * }</pre>
+ *
+ * <p>On a node of a cluster, the application uses Kafka's protocol, which requires {@code kafka-clients}. It keeps its
+ * state and offsets. If several nodes run it with {@code exchange=local}, one of them is active, and the others keep
+ * copies of its stores and take over when it fails.
+ *
+ * <p>Thread-safe.
+ */
+public final class Embedded implements LogClient {
+    private static final long IDLE_COMMIT_INTERVAL_MS = 0;
+
+    /** The settings of Kafka's clients that change records or their partitions, with any prefix. */
+    private static final Pattern CLIENT_PLUG_INS = Pattern.compile(
+            "((main\\.|restore\\.|global\\.)?consumer\\.|producer\\.)?(interceptor\\.classes|partitioner\\.class)");
+
+    private final LocalClient client;
+    private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
+
+    private Embedded(LocalClient client) {
+
+        this.client = client;
+    }
+
+    /** Returns the connection of an application to this broker. */
+    public static LogClient on(Splashdam splashdam) {
+        return on(splashdam.client());
+    }
+
+    /**
+     * Returns the connection of an application to this broker.
+     *
+     * @param clientConfig settings as for {@link KafkaCluster#at}, such as {@code replication.factor}. A single node
+     *     ignores them, but refuses interceptors and partitioners. The security settings of the node apply unless they
+     *     are replaced here.
+     * @throws StartFailure if the broker belongs to a cluster, and {@code kafka-clients} is not on the class path
+     */
+    public static LogClient on(Splashdam splashdam, Map<String, ?> clientConfig) {
+        return on(splashdam.client(), clientConfig);
+    }
+
+    /** Returns the connection of an application to the broker of this client. */
+    public static LogClient on(LocalClient client) {
+        return on(client, Map.of());
+    }
+
+    private static LogClient on(LocalClient client, Map<String, ?> clientConfig) {
+        if (!client.cluster().isCluster()) {
+            return new Embedded(client).withSettings(clientConfig);
+        }
+        try {
+            Class.forName("org.apache.kafka.clients.consumer.CloseOptions");
+        } catch (ClassNotFoundException e) {
+            throw new StartFailure(
+                    "Cannot run an application on a node of a cluster: kafka-clients 4.1 or later is not on the class path. Add the dependency org.apache.kafka:kafka-clients.");
+        }
+        Map<String, Object> settings = new HashMap<>(client.clientSettings());
+        settings.putAll(clientConfig);
+        return KafkaCluster.inNode(client.cluster().nodeId(), client::readersOf, client.bootstrapServers(), settings);
+    }
+
+    @Override
+    public LogClient withSettings(Map<String, ?> settings) {
+        settings.forEach((key, value) -> {
+            if (CLIENT_PLUG_INS.matcher(key).matches()
+                    && !value.toString().isBlank()
+                    && !List.of().equals(value)) {
+                throw new StartFailure(key + "=" + value + " would have no effect, because an application in the"
+                        + " process of a single broker uses no Kafka clients. Remove the setting, or connect to the"
+                        + " broker's listener with KafkaCluster.at or KafkaStreams");
+            }
+        });
+        return this;
+    }
+
+    @Override
+    public String logId() {
+        return client.cluster().clusterId();
+    }
+
+    @Override
+    public HttpUsers readersOf(String applicationId) {
+        return client.readersOf(applicationId);
+    }
+
+    @Override
+    public int partitionCount(String topic) {
+        return client.partitionCount(topic);
+    }
+
+    @Override
+    public String topicId(String topic) {
+        TopicImage image = client.cluster().topic(topic);
+        if (image == null) {
+            return "";
+        }
+        firstTopicIds.putIfAbsent(topic, image.id().toString());
+        return image.id().toString();
+    }
+
+    @Override
+    public boolean isCreatedAgain(String topic) {
+        String id = topicId(topic);
+        return !id.equals(firstTopicIds.getOrDefault(topic, id));
+    }
+
+    @Override
+    public Set<String> topics() {
+        return client.cluster().topics().stream()
+                .filter(topic -> !topic.isInternal())
+                .map(TopicImage::name)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void createTopicIfAbsent(String topic, int partitions, Map<String, String> config) {
+        client.createTopicIfAbsent(topic, partitions, config);
+    }
+
+    @Override
+    public RecordSource source(ProcessingGuarantee guarantee) {
+        return new EmbeddedSource(client, OutOfRangePolicy.skippingDeleted(this));
+    }
+
+    @Override
+    public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
+        return guarantee == ProcessingGuarantee.EXACTLY_ONCE
+                ? new EmbeddedTransaction(client, applicationId, applicationId + "-" + taskGroup)
+                : new EmbeddedAtLeastOnce(client, applicationId);
+    }
+
+    /**
+     * Returns no pause for exactly-once processing. Its commit is one journal entry, which costs little more than the
+     * force that made the input durable (ADR 58).
+     */
+    @Override
+    public long idleCommitIntervalMs(ProcessingGuarantee guarantee, long busyIntervalMs) {
+        return guarantee == ProcessingGuarantee.EXACTLY_ONCE ? IDLE_COMMIT_INTERVAL_MS : busyIntervalMs;
+    }
+
+    @Override
+    public long maxTransactionBytes() {
+        return client.maxTransactionBytes();
+    }
+
+    @Override
+    public ChangelogReader changelog(String topic, int partition) {
+        return new EmbeddedChangelog(client, topic, partition);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> committedOffsets(String applicationId) {
+        return client.groupOffsets().committed(applicationId).join();
+    }
+
+    @Override
+    public Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Committed> committed =
+                client.groupOffsets().committedWithMetadata(applicationId).join();
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            Committed found = committed.get(partition);
+            metadata.put(partition, found == null ? "" : found.metadata());
+        }
+        return metadata;
+    }
+
+    @Override
+    public long beginningOffset(TopicPartition partition) {
+        return client.beginningOffset(partition.topic(), partition.partition());
+    }
+
+    @Override
+    public long offsetForTime(TopicPartition partition, long timestampMs) {
+        return client.offsetForTime(partition.topic(), partition.partition(), timestampMs);
+    }
+
+    @Override
+    public void deleteBefore(Map<TopicPartition, Long> offsets) {
+        offsets.forEach(
+                (partition, offset) -> client.deleteRecordsBefore(partition.topic(), partition.partition(), offset));
+    }
+
+    @Override
+    public long endOffset(TopicPartition partition) {
+        return client.endOffset(partition.topic(), partition.partition());
+    }
+
+    @Override
+    public Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        partitions.forEach(each -> ends.put(each, client.highWatermark(each.topic(), each.partition())));
+        return ends;
+    }
+}

@@ -1,0 +1,127 @@
+package io.splashdam.streams.embedded;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalException;
+import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
+import io.splashdam.state.changelog.ChangelogReader;
+import java.nio.ByteBuffer;
+
+/** Reads one partition of a changelog to restore a store. Owned by a stream thread. */
+final class EmbeddedChangelog implements ChangelogReader {
+    private static final int READ_BYTES = 1 << 20;
+
+    /**
+     * The broker's default. It applies to topics that were not created by this framework, which sets the value
+     * explicitly.
+     */
+    private static final long DEFAULT_DELETE_RETENTION_MS = 86_400_000;
+
+    private final LocalClient client;
+    private final LocalReader reader;
+    private long beginningOffset;
+    private long endOffset;
+    private final long deleteRetentionMs;
+    private final boolean deletesOldRecords;
+    private final BatchView view = new BatchView();
+    private final RecordCursor cursor = RecordCursor.skippingDamage();
+
+    EmbeddedChangelog(LocalClient client, String topic, int partition) {
+        this.client = client;
+        TopicImage image = client.cluster().topic(topic);
+        String configured = image == null ? null : image.configs().get("delete.retention.ms");
+        this.deleteRetentionMs = configured == null ? DEFAULT_DELETE_RETENTION_MS : Long.parseLong(configured);
+        String cleanup = image == null ? null : image.configs().get("cleanup.policy");
+        this.deletesOldRecords = cleanup != null && cleanup.contains("delete");
+        this.reader = client.reader(topic, partition, 0);
+        refreshOffsets();
+    }
+
+    private void refreshOffsets() {
+        beginningOffset = client.beginningOffset(reader.topic(), reader.partition());
+        endOffset = client.endOffset(reader.topic(), reader.partition());
+    }
+
+    @Override
+    public long beginningOffset() {
+        return beginningOffset;
+    }
+
+    @Override
+    public long endOffset() {
+        return endOffset;
+    }
+
+    @Override
+    public long deleteRetentionMs() {
+        return deleteRetentionMs;
+    }
+
+    @Override
+    public boolean deletesOldRecords() {
+        return deletesOldRecords;
+    }
+
+    @Override
+    public long read(long fromOffset, RecordReceiver sink) {
+        return read(fromOffset, Long.MAX_VALUE, sink);
+    }
+
+    @Override
+    public long read(long fromOffset, long toOffset, RecordReceiver sink) {
+        if (reader.position() != fromOffset) {
+            reader.seek(fromOffset);
+        }
+        ByteBuffer batches;
+        try {
+            batches = reader.poll(READ_BYTES, 0);
+        } catch (LocalException e) {
+            refreshOffsets();
+            if (e.error() != ErrorCode.OFFSET_OUT_OF_RANGE || beginningOffset <= fromOffset) {
+                throw e;
+            }
+            return DELETED;
+        }
+        int at = batches.position();
+        while (at < batches.limit()) {
+            view.wrap(batches, at);
+            at += view.sizeBytes();
+            if (!view.isControl()) {
+                readBatch(fromOffset, toOffset, sink);
+            }
+        }
+        return Math.min(reader.position(), toOffset);
+    }
+
+    private void readBatch(long fromOffset, long toOffset, RecordReceiver sink) {
+        cursor.open(view);
+        RecordView record = cursor.record();
+        while (cursor.next()) {
+            if (record.offset() >= fromOffset && record.offset() < toOffset && record.hasKey()) {
+                byte[] bytes = record.buffer().array();
+                int shift = record.buffer().arrayOffset();
+                if (sink.needsHeaders()) {
+                    record.headers().forEach(header -> sink.acceptHeader(header.key(), header.value()));
+                }
+                sink.accept(
+                        record.timestampMs(),
+                        bytes,
+                        record.keyPosition() + shift,
+                        record.keyBytes(),
+                        bytes,
+                        record.valuePosition() + shift,
+                        record.valueBytes());
+            }
+        }
+        SkippedRecords.report(reader.topic(), reader.partition(), view, cursor);
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+}

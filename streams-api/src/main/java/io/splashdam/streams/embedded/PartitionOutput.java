@@ -1,0 +1,113 @@
+package io.splashdam.streams.embedded;
+
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes the records that a commit writes to one partition. Its buffers are reused for later commits.
+ *
+ * <p>Owned by its transaction.
+ */
+final class PartitionOutput {
+    private static final int MAX_BATCH_BYTES = 512 * 1024;
+    private static final int FIRST_BYTES = 16 * 1024;
+
+    private final BatchBuilder builder = new BatchBuilder(MAX_BATCH_BYTES);
+    private ByteBuffer current = ByteBuffer.allocate(FIRST_BYTES);
+    private ByteBuffer full = ByteBuffer.allocate(0);
+    private ByteBuffer keyView = current.duplicate();
+    private ByteBuffer valueView = current.duplicate();
+    private long records;
+
+    PartitionOutput() {
+        builder.begin(current);
+    }
+
+    boolean isEmpty() {
+        return records == 0;
+    }
+
+    long records() {
+        return records;
+    }
+
+    long bytes() {
+        return full.position() + (builder.isEmpty() ? 0L : builder.sizeBytes());
+    }
+
+    void append(
+            long timestampMs,
+            byte[] key,
+            int keyAt,
+            int keyLength,
+            byte[] value,
+            int valueAt,
+            int valueLength,
+            List<Header> headers) {
+        if (!builder.hasCapacityFor(keyLength, valueLength)) {
+            finishBatch();
+        }
+        records++;
+        if (headers.isEmpty()) {
+            builder.append(timestampMs, key, keyAt, keyLength, value, valueAt, valueLength);
+            return;
+        }
+        keyView = viewOf(keyView, key);
+        valueView = viewOf(valueView, value);
+        builder.append(
+                timestampMs,
+                slice(keyView, keyAt, keyLength),
+                slice(valueView, valueAt, valueLength),
+                recordHeaders(headers));
+    }
+
+    /** Returns a buffer over {@code bytes}. Reuses {@code view} if it already refers to the same array. */
+    private static ByteBuffer viewOf(ByteBuffer view, byte[] bytes) {
+        return view.array() == bytes ? view : ByteBuffer.wrap(bytes);
+    }
+
+    private static @Nullable ByteBuffer slice(ByteBuffer view, int at, int length) {
+        return length < 0 ? null : view.limit(at + length).position(at);
+    }
+
+    private static List<RecordHeader> recordHeaders(List<Header> headers) {
+        List<RecordHeader> converted = new ArrayList<>(headers.size());
+        for (Header header : headers) {
+            converted.add(new RecordHeader(header.key(), header.value()));
+        }
+        return converted;
+    }
+
+    private void finishBatch() {
+        current = builder.build();
+        if (full.remaining() < current.limit()) {
+            ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * full.capacity(), full.position() + current.limit()));
+            full = larger.put(full.flip());
+        }
+        full.put(current);
+        builder.begin(current);
+    }
+
+    /** Returns all batches in one buffer, one after the other. */
+    ByteBuffer finish() {
+        if (full.position() == 0) {
+            current = builder.build();
+            return current;
+        }
+        if (!builder.isEmpty()) {
+            finishBatch();
+        }
+        return full.duplicate().flip();
+    }
+
+    void clear() {
+        records = 0;
+        full.clear();
+        builder.begin(current);
+    }
+}

@@ -1,0 +1,604 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.runtime.ElectedTasks;
+import io.splashdam.streams.engine.runtime.Election;
+import io.splashdam.streams.engine.runtime.Engine;
+import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.FollowedStores;
+import io.splashdam.streams.engine.runtime.GlobalStores;
+import io.splashdam.streams.engine.runtime.GlobalStreamThread;
+import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.runtime.GroupSettings;
+import io.splashdam.streams.engine.runtime.HostTasks;
+import io.splashdam.streams.engine.runtime.InputOffsets;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StandaloneTasks;
+import io.splashdam.streams.engine.runtime.StateDirectory;
+import io.splashdam.streams.engine.runtime.StateUpdater;
+import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.runtime.ThreadTasks;
+import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreType;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LagInfo;
+import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.TaskMetadata;
+import io.splashdam.streams.ThreadMetadata;
+import io.splashdam.streams.errors.StreamsRebalancingException;
+import io.splashdam.streams.processor.StandbyUpdateListener;
+import io.splashdam.streams.processor.StateRestoreListener;
+import io.splashdam.streams.processor.TaskId;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the threads of an application and what they share: the state directory, the global stores and the log client.
+ *
+ * <p>Guarded by the application's lock. Methods that are marked as thread-safe may be called without it after
+ * {@link #prepare}.
+ */
+public final class AppThreads {
+    private static final Logger log = LoggerFactory.getLogger(AppThreads.class);
+
+    // Replaced by prepare(), which resolves the source topics.
+    private volatile ProcessorTopology topology;
+    private final AppConfig config;
+    private final InstanceContext context;
+    private final LogClient logClient;
+    private final StreamThread.Listener listener;
+    private final StateRestoreListener restoreListener;
+    private final String server;
+    private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
+    // One element for each thread, in the same order.
+    private final List<ThreadShare> shares = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isCacheLimitLogged = new AtomicBoolean();
+    private volatile @Nullable TaskPlan taskPlan;
+    private volatile @Nullable GroupLayout layout;
+    private volatile @Nullable Members members;
+    private volatile @Nullable TopicWatch topicWatch;
+    private @Nullable StandbyUpdateListener standbyListener;
+    private @Nullable Election election;
+    private @Nullable StateDirectory directory;
+    private @Nullable StoreFlushes storeFlushes;
+    private @Nullable EndOfInput endOfInput;
+    private volatile @Nullable AppStores stores;
+    private volatile @Nullable GlobalStores globals;
+    private volatile @Nullable GlobalStreamThread globalStreamThread;
+
+    /** @param server the address at which the stores of this instance can be queried; empty if there is none */
+    public AppThreads(
+            ProcessorTopology topology,
+            AppConfig config,
+            InstanceContext context,
+            LogClient logClient,
+            StreamThread.Listener listener,
+            StateRestoreListener restoreListener,
+            String server) {
+        this.topology = topology;
+        this.config = config;
+        this.context = context;
+        this.logClient = logClient;
+        this.listener = listener;
+        this.restoreListener = restoreListener;
+        this.server = server;
+    }
+
+    /**
+     * Locks the state directory. This does not need the log.
+     *
+     * @throws io.splashdam.streams.engine.runtime.StartFailure if another instance uses the directory
+     */
+    public void open(@Nullable StandbyUpdateListener standbyListener) {
+        this.standbyListener = standbyListener;
+        StartChecks.expectNoConnectors(topology);
+        // As in Kafka Streams, the members of a group may share state.dir if they keep nothing on disk.
+        boolean isShareable = exchange() == Exchange.TOPIC
+                && logClient.hasGroups()
+                && Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
+                        .flatMap(part -> part.stores().stream())
+                        .allMatch(store -> store.type() == StoreType.BuiltIn.IN_MEMORY);
+        directory = isShareable
+                ? StateDirectory.openFirstUnused(config.stateDir(), config.applicationId())
+                : StateDirectory.open(config.stateDir(), config.applicationId());
+    }
+
+    /**
+     * Creates the repartition topics and the threads, without starting them. Must be called after {@link #open}, and
+     * may be repeated after a failure.
+     *
+     * @throws io.splashdam.streams.engine.runtime.StartFailure if a topic is missing
+     */
+    public void prepare() {
+        // A topology that has only global stores needs neither a group nor stream threads.
+        boolean isInGroup = exchange() == Exchange.TOPIC
+                && logClient.hasGroups()
+                && !topology.subTopologies().isEmpty();
+        topology = isInGroup
+                ? FoundSources.soFar(topology, config, logClient::topics)
+                : FoundSources.of(
+                        topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
+        Map<String, Integer> partitionCounts = new HashMap<>();
+        TaskPlan ready = TaskPlan.of(
+                topology, topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount), exchange());
+        StartChecks.run(topology, config, logClient);
+        StateDirectory opened = Objects.requireNonNull(directory);
+        AppStores openStores = new AppStores(
+                config,
+                opened,
+                new TaskDatabases(topology, config, opened, logClient),
+                restoreListener,
+                new StandbyReports(standbyListener),
+                this::globals);
+        stores = openStores;
+        opened.deleteStoresOfOtherLog(logClient.logId());
+        if (!topology.globals().isEmpty()) {
+            globalStreamThread = globalThread(openStores);
+        }
+        if (!topology.repartitions().isEmpty()) {
+            opened.checkExchange(exchange());
+        }
+        if (exchange() == Exchange.LOCAL) {
+            new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).expectNone();
+        }
+        TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
+        topicWatch = watch;
+        if (isInGroup) {
+            prepareMembers(watch, opened, openStores);
+            return;
+        }
+        layout = new GroupLayout(
+                topology, ready, config.applicationId(), topic -> partitionCounts.getOrDefault(topic, 0));
+        election = logClient.election(config.applicationId());
+        boolean hasLocalExchange =
+                exchange() == Exchange.LOCAL && !topology.repartitions().isEmpty();
+        shares.addAll(ThreadShare.distribute(ready, config.threads(), !hasLocalExchange && !logClient.hasGroups()));
+        for (ThreadShare share : shares) {
+            threads.add(thread(threads.size() + 1, watch, share, openStores));
+        }
+        usePlan(watch.plan());
+    }
+
+    private void prepareMembers(TopicWatch watch, StateDirectory opened, AppStores openStores) {
+        GroupSettings settings = GroupSettingsParser.parse(config, topology);
+        Members sharing = new Members(
+                watch,
+                settings,
+                config,
+                context,
+                engineConfig("0", config.threads()),
+                logClient,
+                opened,
+                openStores,
+                server);
+        members = sharing;
+        usePlan(watch.plan());
+        for (int number = 1; number <= config.threads(); number++) {
+            threads.add(sharing.thread(number, listener));
+        }
+    }
+
+    private void usePlan(TopicWatch.Plan plan) {
+        topology = plan.topology();
+        layout = plan.layout();
+        taskPlan = plan.tasks();
+    }
+
+    private GlobalStreamThread globalThread(AppStores openStores) {
+        GlobalStores stores = new GlobalStores(
+                config.applicationId(),
+                topology,
+                config.serdes(),
+                config.handlers(),
+                context.metrics(),
+                logClient,
+                openStores);
+        stores.checkTopics();
+        globals = stores;
+        return new GlobalStreamThread(
+                context.ids().globalThread(),
+                stores,
+                () -> logClient.globalSource(config.guarantee()),
+                () -> Objects.requireNonNull(topicWatch).globalPartitions(),
+                InstantSource.system(),
+                listener);
+    }
+
+    private @Nullable GlobalStores globals() {
+        return globals;
+    }
+
+    public Exchange exchange() {
+        Exchange chosen = config.exchange();
+        return chosen == null ? logClient.defaultExchange() : chosen;
+    }
+
+    private StreamThread thread(int number, TopicWatch watch, ThreadShare share, AppStores openStores) {
+        return new StreamThread(
+                context.ids().streamThread(number),
+                () -> threadTasks(number, watch, share, openStores),
+                config.commitIntervalMs(),
+                config.idleCommitIntervalMs(logClient),
+                context.clock(),
+                context.metrics(),
+                listener);
+    }
+
+    private ThreadTasks threadTasks(int number, TopicWatch watch, ThreadShare share, AppStores openStores) {
+        TopicWatch.Plan plan = watch.plan();
+        EngineConfig engineConfig = engineConfig(share.taskGroup(), shares.size());
+        StandaloneTasks tasks = new StandaloneTasks(
+                new Engine(plan.topology(), plan.tasks(), engineConfig, logClient, openStores),
+                logClient.source(config.guarantee()),
+                share.groupIn(plan.tasks()),
+                share::has,
+                ThreadShare.workers(shares, share, config.threads()),
+                () -> watch.isOutdated(plan));
+        if (election == null) {
+            return tasks;
+        }
+        // Standby tasks read no input, so the layout needs no partitions.
+        GroupLayout layout = new GroupLayout(plan.topology(), plan.tasks(), config.applicationId(), topic -> 0);
+        StateUpdater stateUpdater = new StateUpdater(
+                config.applicationId() + "-restore-" + number,
+                plan.topology(),
+                plan.tasks(),
+                engineConfig,
+                logClient,
+                openStores,
+                layout,
+                config.stateFlushIntervalMs(),
+                InstantSource.system());
+        // A takeover opens the stores again, which only those on a disk survive.
+        return new ElectedTasks(
+                tasks,
+                election,
+                stateUpdater,
+                config.store() == StoreKind.IN_MEMORY ? Set.of() : share.tasksAmong(layout.stateful()));
+    }
+
+    private EngineConfig engineConfig(String taskGroup, int threadCount) {
+        // A commit contains the buffered output and the flushed cache entries. Each entry is written at most twice, to
+        // the changelog and to the output.
+        long maxShareBytes = logClient.maxTransactionBytes() / 4;
+        if (config.maxCacheBytes() / threadCount > maxShareBytes && !isCacheLimitLogged.getAndSet(true)) {
+            log.warn(
+                    "{}: of statestore.cache.max.bytes={}, a thread can use only {} bytes, because its changes must fit"
+                            + " into one transaction. Set the broker's uncommitted.max.bytes to four times the cache of a thread",
+                    config.applicationId(),
+                    config.maxCacheBytes(),
+                    maxShareBytes);
+        }
+        return new EngineConfig(
+                config.applicationId(),
+                taskGroup,
+                config.guarantee(),
+                exchange(),
+                config.purgeIntervalMs(),
+                config.serdes(),
+                config.handlers(),
+                context.metrics(),
+                config.offsetReset(),
+                Math.min(maxShareBytes, config.maxCacheBytes() / threadCount),
+                Math.min(maxShareBytes, config.maxCommitBytes()));
+    }
+
+    /** Implements {@link StreamsApp#endInput}. Must be called by only one thread. */
+    public boolean endInput(EndOfInput.CatchUp catchUp, Duration timeout) throws InterruptedException {
+        if (endOfInput == null) {
+            endOfInput = new EndOfInput(planned());
+        }
+        return endOfInput.run(threads, catchUp, timeout);
+    }
+
+    /** Creates another thread without starting it. Returns null if the threads are not members of a group. */
+    @Nullable
+    public StreamThread add() {
+        Members sharing = members;
+        if (sharing == null) {
+            return null;
+        }
+        int number = 1;
+        while (isTaken(context.ids().streamThread(number))) {
+            number++;
+        }
+        StreamThread added = sharing.thread(number, listener);
+        threads.add(added);
+        return added;
+    }
+
+    private boolean isTaken(String name) {
+        return threads.stream().anyMatch(thread -> thread.name().equals(name));
+    }
+
+    /** Removes a thread that has ended. */
+    public void remove(StreamThread ended) {
+        threads.remove(ended);
+    }
+
+    public List<StreamThread> threads() {
+        return threads;
+    }
+
+    /** Returns the last known assignment of tasks to instances. Thread-safe. */
+    public Instances instances() {
+        GroupLayout known = layout;
+        if (known == null) {
+            TaskPlan none = new TaskPlan(List.of(), Map.of(), Map.of());
+            return new Instances(
+                    topology, new GroupLayout(topology, none, config.applicationId(), topic -> 0), List.of());
+        }
+        Members sharing = members;
+        return new Instances(
+                topology,
+                known,
+                sharing != null ? sharing.hosts() : List.of(new HostTasks(server, known.tasks(), Set.of())));
+    }
+
+    /** Implements {@link KafkaStreams#metadataForLocalThreads}. Thread-safe. */
+    public Set<ThreadMetadata> threadMetadata() {
+        if (taskPlan == null) {
+            return Set.of();
+        }
+        GroupLayout known = instances().layout();
+        Set<TaskId> followed = followed();
+        Set<ThreadMetadata> all = new HashSet<>();
+        for (StreamThread thread : threads) {
+            if (thread.hasEnded()) {
+                continue;
+            }
+            all.add(new ThreadDescription(
+                    thread.name(),
+                    thread.state().name(),
+                    context.ids(),
+                    tasks(thread.taskIds(), known, thread.inputOffsets(), thread.idlingSinceMs()),
+                    all.isEmpty() ? tasks(followed, known, new InputOffsets(), Map.of()) : Set.of()));
+        }
+        return all;
+    }
+
+    /** Returns the tasks that have open stores but do not run: standby tasks and tasks that are being restored. */
+    private Set<TaskId> followed() {
+        Set<TaskId> tasks = new HashSet<>();
+        AppStores open = stores;
+        if (open != null) {
+            open.positions().all().keySet().forEach(part -> tasks.add(part.task()));
+        }
+        threads.forEach(thread -> tasks.removeAll(thread.taskIds()));
+        return tasks;
+    }
+
+    private static Set<TaskMetadata> tasks(
+            Set<TaskId> ids, GroupLayout layout, InputOffsets inputs, Map<TaskId, Long> idlingSinceMs) {
+        Set<TaskMetadata> tasks = new HashSet<>();
+        for (TaskId id : ids) {
+            var offsets = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
+            var ends = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
+            for (TopicPartition input : layout.inputs(id)) {
+                offsets.put(KafkaPartitions.of(input), inputs.committed(input));
+                ends.put(KafkaPartitions.of(input), inputs.lastRead(input));
+            }
+            tasks.add(new TaskDescription(
+                    id,
+                    Set.copyOf(ends.keySet()),
+                    Map.copyOf(offsets),
+                    Map.copyOf(ends),
+                    Optional.ofNullable(idlingSinceMs.get(id))));
+        }
+        return tasks;
+    }
+
+    private TaskPlan planned() {
+        TaskPlan ready = taskPlan;
+        if (ready == null) {
+            throw new StreamsRebalancingException(
+                    "The application has not reached its cluster yet; its stores can be queried once it runs");
+        }
+        return ready;
+    }
+
+    /** Implements {@link KafkaStreams#allLocalStorePartitionLags}. Thread-safe. */
+    public Map<String, Map<Integer, LagInfo>> lags() {
+        Map<String, Map<Integer, LagInfo>> lags = new TreeMap<>();
+        AppStores open = stores;
+        if (open != null) {
+            open.positions().all().forEach((part, position) -> {
+                long end = logClient.endOffset(position.changelog());
+                boolean isRunning = threads.stream().anyMatch(thread -> thread.runs(part.task()));
+                lags.computeIfAbsent(part.store(), any -> new TreeMap<>())
+                        .put(part.task().partition(), new LagInfo(isRunning ? end : position.offset(), end));
+            });
+        }
+        return lags;
+    }
+
+    /** Returns the stores of standby tasks and of tasks that are being restored. Thread-safe. */
+    FollowedStores followedStores() {
+        AppStores open = stores;
+        return open == null ? new FollowedStores() : open.followed();
+    }
+
+    /** Returns a global store, or null if there is none with this name or it has not been opened. Thread-safe. */
+    @Nullable
+    SharedStore globalStore(String name) {
+        GlobalStores all = globals;
+        return all == null ? null : all.store(name);
+    }
+
+    /** Returns the number of tasks of a sub-topology. Thread-safe. */
+    int partitionCount(int subTopology) {
+        return planned().partitions().getOrDefault(subTopology, 0);
+    }
+
+    /** Returns the topology that the application runs. Thread-safe. */
+    public ProcessorTopology topology() {
+        return topology;
+    }
+
+    /** Looks for new partitions and topics now, and returns the topology that reads them. Thread-safe. */
+    public ProcessorTopology checkTopics() {
+        TopicWatch watch = topicWatch;
+        if (watch != null) {
+            watch.check();
+        }
+        return topology;
+    }
+
+    /** Returns the number of stream threads, including the global thread. */
+    public int count() {
+        return threads.size() + (globalStreamThread == null ? 0 : 1);
+    }
+
+    public void start(boolean isPaused) {
+        if (globalStreamThread != null) {
+            globalStreamThread.start();
+        }
+        if (topicWatch != null) {
+            topicWatch.start();
+        }
+        pause(isPaused);
+        threads.forEach(StreamThread::start);
+    }
+
+    /** Forgets the threads of an application that ends before they have been started. */
+    public void discardThreads() {
+        threads.clear();
+        globalStreamThread = null;
+    }
+
+    /** Waits until the global stores are restored, or their thread has ended. Thread-safe. */
+    public void awaitGlobalStores() {
+        GlobalStores all = globals;
+        if (all != null && globalStreamThread != null) {
+            all.awaitFilled();
+        }
+    }
+
+    public void pause(boolean isPaused) {
+        threads.forEach(thread -> thread.pause(isPaused));
+    }
+
+    /** Starts to flush the stores periodically. Only the first call has an effect. */
+    public void startFlushes() {
+        if (storeFlushes != null) {
+            return;
+        }
+        StoreFlushes flushes = new StoreFlushes(config.applicationId(), threads, config.stateFlushIntervalMs());
+        GlobalStores all = globals;
+        if (all != null) {
+            flushes.alsoFlush(all);
+        }
+        storeFlushes = flushes;
+    }
+
+    /** Signals all threads to commit and stop. Thread-safe. */
+    public void close() {
+        threads.forEach(StreamThread::close);
+        GlobalStreamThread global = globalStreamThread;
+        if (global != null) {
+            global.close();
+        }
+    }
+
+    /** Waits for all threads to end, and returns false if the deadline passes first. Thread-safe. */
+    public boolean awaitEnd(long deadlineNs) throws InterruptedException {
+        for (StreamThread thread : threads) {
+            if (!thread.awaitEnd(leftMs(deadlineNs))) {
+                return false;
+            }
+        }
+        GlobalStreamThread global = globalStreamThread;
+        return global == null || global.awaitEnd(leftMs(deadlineNs));
+    }
+
+    private static long leftMs(long deadlineNs) {
+        return Math.max(0, (deadlineNs - System.nanoTime()) / 1_000_000);
+    }
+
+    /** Releases the shared resources. Must be called only when no thread is running. */
+    public void releaseResources() {
+        if (topicWatch != null) {
+            topicWatch.close();
+        }
+        if (election != null) {
+            election.close();
+        }
+        GlobalStores all = globals;
+        if (all != null) {
+            all.close();
+        }
+        if (storeFlushes != null) {
+            storeFlushes.close();
+        }
+        if (directory != null) {
+            directory.close();
+        }
+    }
+
+    /** Implements {@link StreamsApp#droppedRecords}. Thread-safe. */
+    public Map<String, Long> droppedRecords() {
+        Map<String, Long> dropped = new TreeMap<>();
+        for (StreamThread thread : threads) {
+            if (!thread.hasEnded()) {
+                thread.droppedCounts().forEach((task, count) -> dropped.put(task.toString(), count));
+            }
+        }
+        return dropped;
+    }
+
+    /**
+     * Returns the object that runs queries on a store.
+     *
+     * @throws IllegalArgumentException if there is no such store
+     */
+    public StoreOwner owner(String name) {
+        TaskPlan ready = planned();
+        GlobalStores all = globals;
+        SharedStore shared = all == null ? null : all.store(name);
+        if (shared != null) {
+            return new GlobalStoreOwner(shared);
+        }
+        for (SubTopology part : topology.subTopologies()) {
+            if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+                return new TaskStoreOwner(
+                        threads, members, name, part.id(), ready.partitions().getOrDefault(part.id(), 0));
+            }
+        }
+        throw new IllegalArgumentException("There is no store " + name);
+    }
+
+    /** Runs queries on a global store, which has one partition and can be read by any thread. */
+    private record GlobalStoreOwner(SharedStore store) implements StoreOwner {
+        @Override
+        public int partitions() {
+            return 1;
+        }
+
+        @Override
+        public <R> R ask(int partition, Function<KeyValueStore, R> query) {
+            return store.read(query);
+        }
+    }
+}

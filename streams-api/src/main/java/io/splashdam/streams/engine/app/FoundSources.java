@@ -1,0 +1,102 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.dsl.UserChoices;
+import io.splashdam.streams.engine.operator.RowTimestampExtractor;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.processor.TimestampExtractor;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Gives sources what is known when an application starts: the topics whose names match, and the default extractor of times. */
+public final class FoundSources {
+    private final String applicationId;
+    private final @Nullable RowTimestampExtractor defaultTimes;
+    private final Supplier<Set<String>> present;
+    private final boolean mayFindNothing;
+    private final Map<String, String> readers = new HashMap<>(); // by topic
+
+    private FoundSources(
+            String applicationId,
+            @Nullable TimestampExtractor defaultExtractor,
+            Supplier<Set<String>> present,
+            boolean mayFindNothing) {
+        this.mayFindNothing = mayFindNothing;
+        this.applicationId = applicationId;
+        this.defaultTimes = UserChoices.times(defaultExtractor);
+        this.present = present;
+    }
+
+    /**
+     * The topology with complete sources.
+     *
+     * @param present names of the topics that there are
+     * @throws StartFailure when no topic has a name that a source asks for, or two sources ask for one
+     */
+    public static ProcessorTopology of(
+            ProcessorTopology topology,
+            String applicationId,
+            @Nullable TimestampExtractor defaultExtractor,
+            Supplier<Set<String>> present) {
+        return of(topology, new FoundSources(applicationId, defaultExtractor, present, false));
+    }
+
+    /** Returns the topology with the topics that match now. A pattern may match none, because the caller looks again. */
+    static ProcessorTopology soFar(ProcessorTopology topology, AppConfig config, Supplier<Set<String>> present) {
+        return of(
+                topology, new FoundSources(config.applicationId(), config.defaultTimestampExtractor(), present, true));
+    }
+
+    private static ProcessorTopology of(ProcessorTopology topology, FoundSources found) {
+        return topology.withSources(
+                source -> source.topics().stream().anyMatch(topology::isRepartition) ? source : found.complete(source));
+    }
+
+    /** By which sources ask for topics. */
+    public static List<Pattern> patterns(ProcessorTopology topology) {
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .map(SourceNode::pattern)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private SourceNode complete(SourceNode source) {
+        SourceNode timed = source.timestampExtractor() == null ? source.withTimestampExtractor(defaultTimes) : source;
+        Pattern pattern = source.pattern();
+        return pattern == null ? timed : timed.withTopics(matching(source.name(), pattern));
+    }
+
+    private List<String> matching(String source, Pattern pattern) {
+        List<String> topics = present.get().stream()
+                .filter(topic -> pattern.matcher(topic).matches() && !isOwn(topic))
+                .sorted()
+                .toList();
+        if (topics.isEmpty() && !mayFindNothing) {
+            throw new StartFailure("No topic has a name like " + pattern + ", which " + source
+                    + " reads; create one before the application starts");
+        }
+        for (String topic : topics) {
+            String other = readers.putIfAbsent(topic, source);
+            if (other != null) {
+                throw new StartFailure("Topic " + topic + " has a name that " + other + " and " + source
+                        + " read, both by a pattern; make one of them narrower");
+            }
+        }
+        return topics;
+    }
+
+    /** What the application has made itself; a pattern for everything does not mean that. */
+    private boolean isOwn(String topic) {
+        return topic.startsWith(applicationId + "-")
+                && (topic.endsWith("-changelog") || topic.endsWith("-repartition"));
+    }
+}

@@ -1,0 +1,168 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.runtime.Engine;
+import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.runtime.GroupMember;
+import io.splashdam.streams.engine.runtime.GroupMemberTasks;
+import io.splashdam.streams.engine.runtime.GroupSettings;
+import io.splashdam.streams.engine.runtime.HostTasks;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StateDirectory;
+import io.splashdam.streams.engine.runtime.StateUpdater;
+import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.SubTopologyTopics;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.runtime.ThreadTasks;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.processor.TaskId;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the threads of an application that shares its tasks with other instances. Each thread is a group member. */
+final class Members {
+    private final TopicWatch topics;
+    private final GroupSettings settings;
+    private final AppConfig config;
+    private final InstanceContext instance;
+    private final EngineConfig engineConfig;
+    private final LogClient logClient;
+    private final StateDirectory directory;
+    private final AppStores opener;
+    private final String server;
+    private volatile List<HostTasks> hosts = List.of();
+
+    /** @param server {@code application.server}, or empty */
+    Members(
+            TopicWatch topics,
+            GroupSettings settings,
+            AppConfig config,
+            InstanceContext instance,
+            EngineConfig engineConfig,
+            LogClient logClient,
+            StateDirectory directory,
+            AppStores opener,
+            String server) {
+        this.topics = topics;
+        this.settings = settings;
+        this.config = config;
+        this.instance = instance;
+        this.engineConfig = engineConfig;
+        this.logClient = logClient;
+        this.directory = directory;
+        this.opener = opener;
+        this.server = server;
+    }
+
+    StreamThread thread(int number, StreamThread.Listener listener) {
+        String name = instance.ids().streamThread(number);
+        return new StreamThread(
+                name,
+                () -> threadTasks(number, name),
+                config.commitIntervalMs(),
+                config.idleCommitIntervalMs(logClient),
+                instance.clock(),
+                instance.metrics(),
+                listener);
+    }
+
+    private ThreadTasks threadTasks(int number, String name) {
+        TopicWatch.Plan plan = topics.plan();
+        ProcessorTopology topology = plan.topology();
+        TaskPlan taskPlan = plan.tasks();
+        GroupLayout layout = plan.layout();
+        Context context = new Context(plan);
+        GroupMember member = logClient.member(config.applicationId(), number, config.guarantee(), context);
+        Engine engine = new Engine(topology, taskPlan, engineConfig, logClient, opener, member.transaction());
+        StateUpdater stateUpdater = new StateUpdater(
+                config.applicationId() + "-restore-" + number,
+                topology,
+                taskPlan,
+                engineConfig,
+                logClient,
+                opener,
+                layout,
+                config.stateFlushIntervalMs(),
+                InstantSource.system());
+        return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater, () -> topics.isOutdated(plan));
+    }
+
+    private final class Context implements GroupMember.Context {
+        private final TopicWatch.Plan plan;
+
+        Context(TopicWatch.Plan plan) {
+            this.plan = plan;
+        }
+
+        @Override
+        public GroupLayout layout() {
+            return plan.layout();
+        }
+
+        @Override
+        public List<SubTopologyTopics> topics() {
+            return GroupTopics.of(plan.topology(), config, engineConfig.additionalWindowRetentionMs());
+        }
+
+        @Override
+        public void checkTopics() {
+            topics.request();
+        }
+
+        @Override
+        public Map<TaskId, Long> knownEnds() {
+            return opener.positions().sums(StorePositions.ChangelogPosition::endOffset);
+        }
+
+        @Override
+        public String processId() {
+            return directory.processId();
+        }
+
+        @Override
+        public Map<TaskId, Long> storedPositions() {
+            Map<TaskId, Long> stored =
+                    new HashMap<>(config.store() == StoreKind.IN_MEMORY ? Map.of() : directory.storedPositions());
+            // The stores of standbys are ahead of what was last written to the directory.
+            opener.positions()
+                    .sums(StorePositions.ChangelogPosition::offset)
+                    .forEach((task, position) -> stored.merge(task, position, Math::max));
+            return stored;
+        }
+
+        @Override
+        public GroupSettings settings() {
+            return settings;
+        }
+
+        @Override
+        public String server() {
+            return server;
+        }
+
+        @Override
+        public void onRebalanced(List<HostTasks> newHosts) {
+            hosts = newHosts;
+        }
+    }
+
+    /** Returns the tasks of all instances that can be queried. May be called by any thread. */
+    List<HostTasks> hosts() {
+        return hosts;
+    }
+
+    /** Returns the address of the other instance that runs a task, or null. May be called by any thread. */
+    @Nullable
+    String otherServer(TaskId task) {
+        return hosts.stream()
+                .filter(host -> host.active().contains(task) && !host.server().equals(server))
+                .map(HostTasks::server)
+                .findFirst()
+                .orElse(null);
+    }
+}

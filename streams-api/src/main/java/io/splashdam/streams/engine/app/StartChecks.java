@@ -1,0 +1,78 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.AppConfig;
+
+/** Checks the topics that an application requires, before anything is opened. */
+final class StartChecks {
+    /** The maximum length of a topic name. */
+    private static final int MAX_TOPIC_CHARACTERS = 249;
+
+    private StartChecks() {}
+
+    /**
+     * Checks that the output topics exist and that the names of the changelogs are not too long.
+     *
+     * @throws StartFailure if a check fails; the message explains what to do
+     */
+    static void run(ProcessorTopology topology, AppConfig config, LogClient logClient) {
+        checkDeadLetters(config, logClient);
+        for (SubTopology part : topology.subTopologies()) {
+            for (SinkNode sink : part.sinks()) {
+                if (sink.topicExtractor() == null
+                        && !topology.isRepartition(sink.topic())
+                        && isMissing(sink.topic(), logClient)) {
+                    throw new StartFailure("Topic " + sink.topic() + ", which " + sink.name()
+                            + " writes, does not exist; create it before the application starts");
+                }
+            }
+            for (StoreSpec store : part.stores()) {
+                checkChangelog(config.applicationId(), store);
+            }
+        }
+    }
+
+    /**
+     * Checks that the topology has no connectors, because an application does not run them.
+     *
+     * @throws StartFailure if it has one
+     */
+    static void expectNoConnectors(ProcessorTopology topology) {
+        if (!topology.connectors().isEmpty()) {
+            throw new StartFailure("The topology has the connector "
+                    + topology.connectors().get(0).topic()
+                    + ", which an application alone does not run; start a Pipeline of splashdam-connectors instead,"
+                    + " or bin/splashdam run");
+        }
+    }
+
+    /** Applications for Kafka Streams may rely on the automatic creation of the topics that they write. */
+    private static boolean isMissing(String topic, LogClient logClient) {
+        return logClient.partitionCount(topic) < 0 && !(Artifact.IS_RELOCATED && logClient.autoCreate(topic));
+    }
+
+    private static void checkDeadLetters(AppConfig config, LogClient logClient) {
+        String topic = config.handlers().deadLetterTopic();
+        if (topic != null && isMissing(topic, logClient)) {
+            throw new StartFailure("Topic " + topic
+                    + ", which errors.dead.letter.queue.topic.name specifies, does not exist; create it before the"
+                    + " application starts");
+        }
+    }
+
+    private static void checkChangelog(String applicationId, StoreSpec store) {
+        int characters =
+                EngineConfig.changelogTopic(applicationId, store.name()).length();
+        if (store.isLogged() && characters > MAX_TOPIC_CHARACTERS) {
+            throw new StartFailure("The changelog of store " + store.name() + " would have a name of " + characters
+                    + " characters, but a topic name has at most " + MAX_TOPIC_CHARACTERS
+                    + "; give the store a shorter one with Materialized.as, or shorten application.id");
+        }
+    }
+}

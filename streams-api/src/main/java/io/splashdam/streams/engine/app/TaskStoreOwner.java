@@ -1,0 +1,41 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.errors.InvalidStateStoreException;
+import io.splashdam.streams.processor.TaskId;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the partitions of a store among the running tasks of this instance. Thread-safe.
+ *
+ * @param members null if the instance does not share its tasks with others
+ */
+record TaskStoreOwner(
+        List<StreamThread> threads, @Nullable Members members, String store, int subTopology, int partitions)
+        implements StoreOwner {
+    @Override
+    public boolean has(int partition) {
+        return members == null || threads.stream().anyMatch(thread -> thread.runs(new TaskId(subTopology, partition)));
+    }
+
+    @Override
+    public @Nullable String server(int partition) {
+        return members == null ? null : members.otherServer(new TaskId(subTopology, partition));
+    }
+
+    @Override
+    public <R> R ask(int partition, Function<KeyValueStore, R> query) {
+        for (StreamThread thread : threads) {
+            KeyValueStore found = thread.store(store, partition);
+            if (found != null && found.isOpen()) {
+                return new ActivePartition(thread, found, partition, partitions).read(query);
+            }
+        }
+        throw new InvalidStateStoreException("Partition " + partition + " of store " + store
+                + " is not active on this node: it is being restored, or belongs to another instance;"
+                + " repeat the query, or query that instance");
+    }
+}

@@ -1,0 +1,97 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Describes the tasks that one stream thread of a standalone instance runs and commits.
+ *
+ * <pre>
+ *   more threads than groups, no exchange     thread i of n runs all partitions p with p mod n = i
+ *   otherwise                                 whole groups are assigned round-robin; each commits as a unit
+ * </pre>
+ *
+ * @param group the sub-topologies, in the order of {@link TaskPlan#groups}
+ * @param number the index of this thread among those that share the partitions
+ * @param of the number of threads that share the partitions
+ */
+record ThreadShare(List<SubTopology> group, int number, int of) {
+    ThreadShare {
+        group = List.copyOf(group);
+    }
+
+    /**
+     * Distributes the tasks over at most {@code threads} threads.
+     *
+     * @param isSplittable false if all partitions of a group must stay on one thread, because its tasks exchange
+     *     records in memory, or because the log identifies commits by the name of the group
+     */
+    static List<ThreadShare> distribute(TaskPlan taskPlan, int threads, boolean isSplittable) {
+        List<List<SubTopology>> groups = taskPlan.groups();
+        if (isSplittable && threads > groups.size()) {
+            List<SubTopology> all = groups.stream().flatMap(List::stream).toList();
+            int partitions = all.stream()
+                    .mapToInt(part -> taskPlan.partitions().getOrDefault(part.id(), 0))
+                    .max()
+                    .orElse(1);
+            int count = Math.max(1, Math.min(threads, partitions));
+            List<ThreadShare> split = new ArrayList<>();
+            for (int number = 0; number < count; number++) {
+                split.add(new ThreadShare(all, number, count));
+            }
+            return split;
+        }
+        int count = Math.min(threads, groups.size());
+        List<List<SubTopology>> assigned = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            assigned.add(new ArrayList<>());
+        }
+        for (int i = 0; i < groups.size(); i++) {
+            assigned.get(i % count).addAll(groups.get(i));
+        }
+        return assigned.stream().map(group -> new ThreadShare(group, 0, 1)).toList();
+    }
+
+    /**
+     * Returns the number of worker threads of a share. The threads that get no share of their own are distributed over
+     * the shares with several sub-topologies.
+     */
+    static int workers(List<ThreadShare> all, ThreadShare share, int threads) {
+        List<ThreadShare> connected =
+                all.stream().filter(each -> each.group.size() > 1).toList();
+        int index = connected.indexOf(share);
+        int spare = threads - all.size();
+        return index < 0 ? 0 : (spare + connected.size() - 1 - index) / connected.size();
+    }
+
+    /** Returns the sub-topologies of this share as a later plan has them, whose patterns may match more topics. */
+    List<SubTopology> groupIn(TaskPlan later) {
+        Map<Integer, SubTopology> byId = new HashMap<>();
+        later.groups().forEach(parts -> parts.forEach(part -> byId.put(part.id(), part)));
+        return group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
+    }
+
+    Set<TaskId> tasksAmong(Set<TaskId> all) {
+        return all.stream()
+                .filter(task ->
+                        has(task.partition()) && group.stream().anyMatch(part -> part.id() == task.subtopology()))
+                .collect(Collectors.toSet());
+    }
+
+    boolean has(int partition) {
+        return partition % of == number;
+    }
+
+    /** Returns the name under which these tasks commit. It is stable for the same topology and number of threads. */
+    String taskGroup() {
+        int smallest = group.stream().mapToInt(SubTopology::id).min().orElse(0);
+        return of == 1 ? Integer.toString(smallest) : smallest + "-" + number;
+    }
+}

@@ -1,0 +1,212 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.GroupLayout;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.AppConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks regularly whether the source topics have changed: a topic has new partitions, has been deleted, or is new and
+ * matches a pattern. It then plans the tasks again.
+ *
+ * <p>Thread-safe. The checks run on a thread of their own, so that they do not delay records.
+ */
+final class TopicWatch implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(TopicWatch.class);
+
+    /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
+    private static final long SHORT_INTERVAL_MS = 500;
+
+    private final AppConfig config;
+    private final LogClient logClient;
+    private final Exchange exchange;
+    private final long intervalMs;
+    private final Consumer<Plan> onChange;
+    private final Thread thread;
+    private volatile Plan plan;
+    private volatile Map<String, Integer> globalPartitions = Map.of();
+    private volatile @Nullable StartFailure failure;
+    private volatile boolean isRequested;
+    private volatile boolean isClosed;
+
+    /** Holds the tasks for the source topics of one moment. */
+    record Plan(
+            ProcessorTopology topology, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {}
+
+    /**
+     * Plans the tasks and creates the repartition topics. The checks begin with {@link #start}.
+     *
+     * @throws StartFailure if a topic is missing
+     */
+    TopicWatch(
+            ProcessorTopology topology,
+            AppConfig config,
+            LogClient logClient,
+            Exchange exchange,
+            Consumer<Plan> onChange) {
+        this.config = config;
+        this.logClient = logClient;
+        this.exchange = exchange;
+        this.intervalMs = GroupSettingsParser.topicCheckIntervalMs(config);
+        this.onChange = onChange;
+        this.plan = plan(topology, partitions(topology, topology.subTopologies()));
+        this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Returns the latest plan that was valid. */
+    Plan plan() {
+        return plan;
+    }
+
+    /**
+     * Returns true if there is a later plan than this one.
+     *
+     * @throws StartFailure while the topology cannot run on the present topics
+     */
+    // Each plan is a new object, and this is called for each batch.
+    @SuppressWarnings("ReferenceEquality")
+    boolean isOutdated(Plan used) {
+        StartFailure present = failure;
+        if (present != null) {
+            throw new StartFailure(present.kind(), String.valueOf(present.getMessage()));
+        }
+        return plan != used;
+    }
+
+    /** Returns the numbers of partitions that the topics of global stores had at the last check. */
+    Map<String, Integer> globalPartitions() {
+        return globalPartitions;
+    }
+
+    /** Requests a check soon, without waiting for it. */
+    void request() {
+        isRequested = true;
+    }
+
+    private void run() {
+        long stepMs = Math.min(intervalMs, SHORT_INTERVAL_MS);
+        long waitedMs = 0;
+        try {
+            while (!isClosed) {
+                Thread.sleep(stepMs);
+                waitedMs += stepMs;
+                if (waitedMs >= intervalMs || isRequested || failure != null) {
+                    waitedMs = 0;
+                    isRequested = false;
+                    check();
+                }
+            }
+        } catch (InterruptedException e) {
+            log.trace("closed");
+        }
+    }
+
+    /** Checks the topics on the calling thread. The lock keeps the plans in the order of their checks. */
+    synchronized void check() {
+        if (isClosed) {
+            return;
+        }
+        try {
+            globalPartitions = partitions(plan.topology(), plan.topology().globals());
+            ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
+            Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
+            if (!partitions.equals(plan.sourcePartitions())) {
+                Plan next = plan(topology, partitions);
+                expectSameOwners(next);
+                plan = next;
+                log.info(
+                        "Application {}: the source topics now have these partitions: {}",
+                        config.applicationId(),
+                        partitions);
+                onChange.accept(plan);
+            } else {
+                // Records in additional partitions of a repartition topic would never be read.
+                createRepartitionTopics(topology, plan.tasks());
+            }
+            failure = null;
+        } catch (StartFailure e) {
+            failure = e;
+        } catch (RuntimeException e) {
+            if (!isClosed) {
+                log.warn("Application {}: cannot check the source topics: {}", config.applicationId(), e.getMessage());
+            }
+        }
+    }
+
+    private Map<String, Integer> partitions(ProcessorTopology topology, List<SubTopology> readers) {
+        Map<String, Integer> partitions = new TreeMap<>();
+        readers.stream()
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> !topology.isRepartition(topic))
+                .forEach(topic -> partitions.put(topic, logClient.partitionCount(topic)));
+        return partitions;
+    }
+
+    private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions) {
+        Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
+        ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
+        TaskPlan tasks = TaskPlan.of(topology, count, exchange);
+        createRepartitionTopics(topology, tasks);
+        tasks.repartitionPartitionCounts()
+                .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
+        return new Plan(
+                topology, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
+    }
+
+    private void createRepartitionTopics(ProcessorTopology topology, TaskPlan tasks) {
+        if (exchange == Exchange.TOPIC) {
+            new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).create(tasks);
+        }
+    }
+
+    /**
+     * Refuses a plan in which a repartitioning in the process sends keys to other tasks than those with their state.
+     */
+    private void expectSameOwners(Plan next) {
+        for (SubTopology part : next.topology().subTopologies()) {
+            part.sources().stream().flatMap(source -> source.topics().stream()).forEach(topic -> {
+                int before = plan.tasks().repartitionPartitionCounts().getOrDefault(topic, 0);
+                int after = next.tasks().repartitionPartitionCounts().getOrDefault(topic, 0);
+                if (before != after && before > 0 && !part.stores().isEmpty()) {
+                    throw new StartFailure(
+                            StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
+                            "The source topics now have the partitions " + next.sourcePartitions() + ", so the keys of"
+                                    + " store " + part.stores().get(0).name() + " would be spread over " + after
+                                    + " tasks instead of " + before + ". Reset the application: delete its changelogs,"
+                                    + " offsets and state directory. Repartitioned.numberOfPartitions prevents this");
+                }
+            });
+        }
+    }
+
+    /** Ends the checks, and waits for the thread so that it does not use the log client afterwards. */
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

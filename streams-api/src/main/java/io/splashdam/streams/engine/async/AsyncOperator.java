@@ -1,0 +1,216 @@
+package io.splashdam.streams.engine.async;
+
+import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
+import io.splashdam.streams.engine.operator.DeferringOperator;
+import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskThread;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.errors.AsyncFailure;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.AsyncMapper;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces each value with the result of an asynchronous call, and holds the record until the result arrives.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class AsyncOperator implements DeferringOperator {
+    private final String name;
+    private final Output output;
+    private final @Nullable OperatorFailureHandler operatorFailureHandler;
+    private final TaskThread thread;
+    private final AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper;
+    private final Async config;
+    private final @Nullable Codec<?> keySerde;
+    private final CallOrder<Call> order;
+    private final CompletionQueue completions;
+    // Insertion order is also deadline order, because all attempts have the same timeout.
+    private final Set<Attempt> inFlight = new LinkedHashSet<>();
+    private final Queue<Call> pausing = new PriorityQueue<>(Comparator.comparingLong(call -> call.retryMs));
+    private final ByteSink sink = new ByteSink(64);
+    private final DerivedRecordNumbers parts = new DerivedRecordNumbers();
+
+    private AsyncOperator(
+            OperatorContext context,
+            AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper,
+            Async config,
+            @Nullable Serde<?> keySerde) {
+        this.name = context.name();
+        this.output = context.output();
+
+        this.operatorFailureHandler = context.failureHandler();
+        this.thread = context.thread();
+        this.mapper = mapper;
+        this.config = config;
+        this.keySerde = keySerde == null ? null : context.keyCodec(context.name(), keySerde);
+        this.order = new CallOrder<>(config.order(), config.maxInFlight());
+        this.completions = new CompletionQueue(thread);
+    }
+
+    /**
+     * Returns a factory for the operator.
+     *
+     * @param keySerde serializes keys for comparison; if null, keys are compared with {@code equals}
+     */
+    public static OperatorFactory of(
+            AsyncMapper<@Nullable Object, @Nullable Object, Object> mapper, Async config, @Nullable Serde<?> keySerde) {
+        return context -> new AsyncOperator(context, mapper, config, keySerde);
+    }
+
+    @Override
+    public void process(Row in) {
+        Call call = new Call(in, parts.next(in));
+        call.at(order.add(call, identity(in, call)));
+        begin();
+    }
+
+    private @Nullable Object identity(Row in, Call call) {
+        if (config.order() != Async.Order.PER_KEY || call.key == null) {
+            return null;
+        }
+        if (keySerde != null) {
+            return ByteBuffer.wrap(in.key().toArray(keySerde, sink));
+        }
+        return call.key instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : call.key;
+    }
+
+    private void begin() {
+        for (QueuedCall<Call> next = order.begin(); next != null; next = order.begin()) {
+            attempt(next.call());
+        }
+    }
+
+    // Keys and values can be null in the user's topic.
+    @SuppressWarnings("NullAway")
+    private void attempt(Call call) {
+        Attempt attempt = new Attempt(call, thread.nowMs() + config.timeoutMs(), completions);
+        call.attempts++;
+        inFlight.add(attempt);
+        try {
+            CompletionStage<?> stage = mapper.apply(call.key, call.value, call.toAsyncCall());
+            if (stage == null) {
+                attempt.accept(null, new AsyncFailure("its function returned no stage", null));
+            } else {
+                stage.whenComplete(attempt);
+            }
+        } catch (Exception e) {
+            attempt.accept(null, e);
+        }
+    }
+
+    @Override
+    public boolean forwardReady() {
+        completions.open();
+        for (Attempt completed = completions.poll(); completed != null; completed = completions.poll()) {
+            onCompleted(completed);
+        }
+        long nowMs = thread.nowMs();
+        timeOut(nowMs);
+        for (Call call = pausing.peek(); call != null && call.retryMs <= nowMs; call = pausing.peek()) {
+            pausing.remove();
+            attempt(call);
+        }
+        boolean hasForwarded = false;
+        for (Call call = order.pollFinished(); call != null; call = order.pollFinished()) {
+            forward(call);
+            hasForwarded = true;
+        }
+        begin();
+        return hasForwarded;
+    }
+
+    private void timeOut(long nowMs) {
+        Iterator<Attempt> oldest = inFlight.iterator();
+        while (oldest.hasNext()) {
+            Attempt attempt = oldest.next();
+            if (attempt.deadlineMs > nowMs) {
+                return;
+            }
+            if (attempt.timesOut(new AsyncFailure("no answer within " + config.timeoutMs() + " ms", null))) {
+                oldest.remove();
+                ended(attempt);
+            }
+        }
+    }
+
+    private void onCompleted(Attempt attempt) {
+        inFlight.remove(attempt);
+        ended(attempt);
+    }
+
+    private void ended(Attempt attempt) {
+        Call call = attempt.call;
+        Throwable failure = attempt.failure();
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        if (failure != null) {
+            long pauseMs = config.isRetried().test(failure) ? config.backoffMs(call.attempts) : -1;
+            if (pauseMs >= 0) {
+                call.retryMs = thread.nowMs() + pauseMs;
+                pausing.add(call);
+                return;
+            }
+            call.failure = finalFailure(failure, call.attempts);
+        }
+        call.result = attempt.result();
+        order.finish(call.place());
+    }
+
+    private static RuntimeException finalFailure(Throwable failure, int attempts) {
+        if (attempts == 1 && failure instanceof RuntimeException plain) {
+            return plain;
+        }
+        String tries = attempts == 1 ? "" : ", at the last of " + attempts + " attempts";
+        boolean isAsyncFailure = failure instanceof AsyncFailure;
+        return new AsyncFailure(
+                (isAsyncFailure ? failure.getMessage() : failure.toString()) + tries, isAsyncFailure ? null : failure);
+    }
+
+    private void forward(Call call) {
+        if (call.failure == null) {
+            output.forward(call.output());
+        } else {
+            OperatorFailureHandler.handle(operatorFailureHandler, name, call.input(), call.failure);
+        }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return order.isEmpty();
+    }
+
+    @Override
+    public boolean isFull() {
+        return order.waiting() >= config.maxInFlight();
+    }
+
+    @Override
+    public long nextDueMs() {
+        Iterator<Attempt> oldest = inFlight.iterator();
+        long timeoutMs = oldest.hasNext() ? oldest.next().deadlineMs : Long.MAX_VALUE;
+        Call pause = pausing.peek();
+        return pause == null ? timeoutMs : Math.min(timeoutMs, pause.retryMs);
+    }
+
+    @Override
+    public void close() {
+        completions.close();
+    }
+}

@@ -1,0 +1,86 @@
+package io.splashdam.streams.engine.async;
+
+import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.kstream.AsyncCall;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a record during its call, with the context that is needed to forward the result later.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class Call {
+    final @Nullable Object key;
+    final @Nullable Object value;
+    final String part;
+    private final Row row;
+
+    private @Nullable QueuedCall<Call> place;
+
+    // The running attempt, or the last one.
+    @Nullable
+    Attempt attempt;
+
+    long retryMs;
+    int attempts;
+
+    @Nullable
+    Object result;
+
+    @Nullable
+    RuntimeException failure;
+
+    /** Copies a row. {@code part} is its number among the records that were derived from the same input record. */
+    Call(Row in, String part) {
+        Origin origin = in.origin();
+        this.key = in.key().get();
+        this.value = in.value().get();
+        this.part = part;
+        this.row = new Row(
+                in.key().copy(),
+                Field.of(value),
+                in.timestampMs(),
+                in.headers(),
+                origin == null ? null : origin.copy());
+    }
+
+    void at(QueuedCall<Call> in) {
+        place = in;
+    }
+
+    QueuedCall<Call> place() {
+        QueuedCall<Call> in = place;
+        if (in == null) {
+            throw new IllegalStateException("Expected a call to have a place in the order, but it has none");
+        }
+        return in;
+    }
+
+    AsyncCall toAsyncCall() {
+        Origin origin = row.origin();
+        return new AsyncCall(
+                origin == null ? "" : origin.topic(),
+                origin == null ? -1 : origin.partition().partition(),
+                // Several records that a table has held may have the same position, which therefore identifies none.
+                origin == null || !origin.hasRecord() ? Origin.NO_OFFSET : origin.offset(),
+                part,
+                row.timestampMs(),
+                new RecordHeaders(row.headers()),
+                attempts);
+    }
+
+    /** Returns the record as it has arrived. */
+    Row input() {
+        return row;
+    }
+
+    /** Returns the record with the result of the call. */
+    Row output() {
+        Origin origin = row.origin();
+        return row.withValue(result).withOrigin(origin == null ? null : origin.withNumber(part));
+    }
+}

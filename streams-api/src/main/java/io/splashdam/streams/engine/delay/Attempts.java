@@ -1,0 +1,113 @@
+package io.splashdam.streams.engine.delay;
+
+import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/** Defines the headers of a record that is retried. All values are UTF-8 text. */
+public final class Attempts {
+    /** The number of the attempt, which is 2 for the first retry. */
+    public static final String ATTEMPT = "splashdam.retry.attempt";
+
+    /** The exception that the previous attempt threw. */
+    public static final String REASON = "splashdam.retry.reason";
+
+    /**
+     * The topic, partition and offset of the input record, such as {@code orders-3@1024}. The offset is -1 if there is
+     * none. Derived records have a suffix, such as {@code #1} for the second one.
+     */
+    public static final String ORIGIN = "splashdam.retry.origin";
+
+    /** The name of the retry operator. A record may pass through several of them. */
+    public static final String NAME = "splashdam.retry.name";
+
+    private Attempts() {}
+
+    /** Returns the number of the current attempt. Headers of other retry operators are ignored. */
+    static int of(List<Header> headers, String name) {
+        String attempt = name.equals(text(headers, NAME)) ? text(headers, ATTEMPT) : null;
+        return attempt == null ? 1 : Integer.parseInt(attempt);
+    }
+
+    /** Returns the headers for the next attempt. */
+    static List<Header> next(List<Header> headers, String name, @Nullable Position origin, Throwable reason) {
+        int attempt = of(headers, name) + 1;
+        Headers next = new RecordHeaders(headers)
+                .remove(ATTEMPT)
+                .remove(REASON)
+                .remove(ORIGIN)
+                .remove(NAME);
+        next.add(ATTEMPT, bytes(Integer.toString(attempt)))
+                .add(REASON, bytes(reason.toString()))
+                .add(NAME, bytes(name));
+        if (origin != null) {
+            next.add(ORIGIN, bytes(origin.toString()));
+        }
+        return List.of(next.toArray());
+    }
+
+    /** Returns where the record was read, or null if that is unknown. */
+    static @Nullable Position origin(List<Header> headers) {
+        String text = text(headers, ORIGIN);
+        return text == null ? null : Position.of(text);
+    }
+
+    /**
+     * Identifies the input record from which a record was derived.
+     *
+     * @param offset -1 downstream of a local repartition
+     * @param part the index among the derived records; see {@link DerivedRecordNumbers}
+     */
+    record Position(String topic, int partition, long offset, String part) {
+        private static final Pattern TEXT = Pattern.compile("(.*)-(\\d+)@(-?\\d+)(?:#([-\\d]+))?");
+
+        /** Returns the position of a row that has been numbered, or null if no input record identifies it. */
+        static @Nullable Position of(Row row) {
+            Origin origin = row.origin();
+            return origin == null || !origin.hasRecord()
+                    ? null
+                    : new Position(origin.topic(), origin.partition().partition(), origin.offset(), origin.number());
+        }
+
+        static Position of(String text) {
+            Matcher parts = TEXT.matcher(text);
+            if (!parts.matches()) {
+                throw new IllegalArgumentException(
+                        "Expected a header " + ORIGIN + " like orders-3@17, but found " + text);
+            }
+            String part = parts.group(4);
+            return new Position(
+                    parts.group(1),
+                    Integer.parseInt(parts.group(2)),
+                    Long.parseLong(parts.group(3)),
+                    part == null ? DerivedRecordNumbers.FIRST : part);
+        }
+
+        @Override
+        public String toString() {
+            return topic + "-" + partition + "@" + offset + (part.equals(DerivedRecordNumbers.FIRST) ? "" : "#" + part);
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static @Nullable String text(List<Header> headers, String key) {
+        for (Header header : headers) {
+            byte[] value = header.value();
+            if (header.key().equals(key) && value != null) {
+                return new String(value, StandardCharsets.UTF_8);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,173 @@
+package io.splashdam.streams.engine.delay;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.StoredRow;
+import io.splashdam.streams.engine.operator.TaskThread;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateCursor;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps records in a store until the wall clock reaches their due time. Records are released in the order of their due
+ * times, and in arrival order if these are equal.
+ *
+ * <pre>
+ *   due:8 number:8 ─► time:8 headers key value          -1:8 ─► last number:8
+ * </pre>
+ *
+ * <p>A new record is never stored before one that has already been released, so scans can skip the deleted range. Owned
+ * by the task's thread.
+ */
+final class HeldRecords {
+    private static final byte[] MARK = {-1, -1, -1, -1, -1, -1, -1, -1};
+    private static final long NEVER = Long.MAX_VALUE;
+    /** The maximum number of records, and their size, that are released before the thread does other work. */
+    private static final int MAX_RELEASED_RECORDS = 16 * 1024;
+
+    private static final int MAX_RELEASED_BYTES = 8 << 20;
+
+    private static final int PAGE_RECORDS = 512;
+
+    private final String name;
+    private final Punctuations punctuations;
+    private final TaskThread thread;
+    private final KeyValueStore store;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final Consumer<Row> next;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final ByteSink part = new ByteSink(256);
+    private Punctuations.Scheduled call;
+    // The time of the next punctuation. No record is due earlier.
+    private long callMs;
+    private long number = -1;
+    // The due time of the last released record.
+    private long leftMs;
+    // The start of the next scan. All smaller keys have been released.
+    private byte @Nullable [] rest;
+
+    /**
+     * Opens the store. A null serde stands for the application's default.
+     *
+     * @param next receives the due records
+     */
+    HeldRecords(
+            OperatorContext context,
+            String store,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            Consumer<Row> next) {
+        this.name = context.name();
+        this.punctuations = context.punctuations();
+        this.thread = context.thread();
+        this.store = context.store(store);
+        this.keySerde = context.keyCodec(store, keySerde);
+        this.valueSerde = context.valueCodec(store, valueSerde);
+        this.next = next;
+        // An earlier run may have left records in the store.
+        this.callMs = context.progress().wallClockMs();
+        this.call = punctuations.byWallClockFrom(name, callMs, 1, this::release);
+    }
+
+    /** Returns true if no stored record is due at the given time. */
+    boolean isNoneDue(long nowMs) {
+        return nowMs < callMs;
+    }
+
+    /** Stores a row. */
+    void hold(long dueMs, Row in) {
+        long atMs = Math.max(dueMs, leftMs);
+        key.clear();
+        key.writeLong(atMs);
+        key.writeLong(nextNumber());
+        value.clear();
+        value.writeLong(in.timestampMs());
+        StoredRow.writeHeaders(in.headers(), value);
+        write(in.key(), keySerde);
+        write(in.value(), valueSerde);
+        store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
+        if (atMs < callMs) {
+            callAt(atMs);
+        }
+    }
+
+    private long nextNumber() {
+        if (number < 0) {
+            byte[] last = store.get(MARK);
+            number = last == null ? 0 : ByteBuffer.wrap(last).getLong();
+        }
+        number++;
+        store.put(MARK, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        return number;
+    }
+
+    private void write(Field field, Codec<?> serde) {
+        StoredRow.writeSized(field.isNull() ? null : field.toArray(serde, part), value);
+    }
+
+    private void callAt(long atMs) {
+        call.cancel();
+        callMs = atMs;
+        call = punctuations.byWallClockFrom(name, atMs, 1, this::release);
+    }
+
+    private void release(long nowMs) {
+        call.cancel();
+        callMs = NEVER;
+        long restMs = nowMs;
+        try {
+            restMs = releaseDue(nowMs);
+        } finally {
+            if (restMs < callMs) {
+                callAt(restMs);
+            }
+        }
+    }
+
+    /**
+     * Passes on due records until the thread's turn is over. Returns the due time of the next record. Records that the
+     * receiver stores again are due later.
+     */
+    private long releaseDue(long nowMs) {
+        int records = 0;
+        long bytes = 0;
+        for (byte[] begin = rest, end = null; end != MARK; begin = end) {
+            end = store.endOfPage(begin, MARK, PAGE_RECORDS);
+            try (StateCursor cursor = store.range(begin, end)) {
+                while (cursor.next()) {
+                    long dueMs = ByteBuffer.wrap(cursor.key()).getLong();
+                    boolean isEnough = records == MAX_RELEASED_RECORDS || bytes > MAX_RELEASED_BYTES;
+                    if (dueMs > nowMs || isEnough || (records > 0 && thread.shouldYield())) {
+                        return dueMs;
+                    }
+                    records++;
+                    bytes += cursor.value().length;
+                    store.delete(cursor.key());
+                    leftMs = dueMs;
+                    rest = Arrays.copyOf(cursor.key(), cursor.key().length + 1);
+                    next.accept(read(ByteBuffer.wrap(cursor.value())));
+                }
+            }
+        }
+        return NEVER;
+    }
+
+    private Row read(ByteBuffer from) {
+        long timestampMs = from.getLong();
+        List<Header> headers = StoredRow.readHeaders(from);
+        Field heldKey = Field.of(StoredRow.readSized(from), keySerde);
+        return new Row(heldKey, Field.of(StoredRow.readSized(from), valueSerde), timestampMs, headers, null);
+    }
+}

@@ -1,0 +1,53 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.kstream.Named;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the arguments of the public API. The exceptions have the types that Kafka Streams throws. */
+public final class Arguments {
+    /** What an overload without a name passes to the overload with a name, which rejects null. */
+    static final Named UNNAMED = Named.as("unnamed");
+
+    private Arguments() {}
+
+    /** Returns the name that the application has given, or null for {@link #UNNAMED}. */
+    @SuppressWarnings("ReferenceEquality") // The application may use the same text as a name.
+    static @Nullable Named given(Named named) {
+        return Objects.requireNonNull(named, "named cannot be null") == UNNAMED ? null : named;
+    }
+
+    /**
+     * Returns a duration in milliseconds.
+     *
+     * @throws IllegalArgumentException if it is null or too long
+     */
+    public static long ms(@Nullable Duration duration, String parameter) {
+        String invalid = "Invalid value for parameter \"" + parameter + "\" (value was: " + duration + "): ";
+        if (duration == null) {
+            throw new IllegalArgumentException(invalid + "it cannot be null");
+        }
+        try {
+            return duration.toMillis();
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException(invalid + "it does not fit into a count of milliseconds", e);
+        }
+    }
+
+    /**
+     * Checks that a supplier creates a processor for each call. Tasks cannot share a processor.
+     *
+     * @throws IllegalArgumentException if it returns the same object twice
+     */
+    @SuppressWarnings("ReferenceEquality")
+    public static void checkSupplier(Supplier<?> supplier, String parameter) {
+        Objects.requireNonNull(supplier, parameter + " cannot be null");
+        Object first = supplier.get();
+        if (first == supplier.get()) {
+            throw new IllegalArgumentException(supplier.getClass().getName()
+                    + " returns the same object twice; #get() must return a new object each time it is called.");
+        }
+    }
+}

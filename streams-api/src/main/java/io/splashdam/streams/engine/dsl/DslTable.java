@@ -1,0 +1,393 @@
+package io.splashdam.streams.engine.dsl;
+
+import static io.splashdam.streams.engine.dsl.Arguments.UNNAMED;
+import static io.splashdam.streams.engine.dsl.Arguments.given;
+
+import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.Suppress;
+import io.splashdam.streams.engine.operator.table.TableMap;
+import io.splashdam.streams.engine.operator.table.TableRegroup;
+import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableTransform;
+import io.splashdam.streams.engine.processor.TransformerContext;
+import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KGroupedTable;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.KeyValueMapper;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.Predicate;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.ValueMapper;
+import io.splashdam.streams.kstream.ValueMapperWithKey;
+import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
+import java.time.Duration;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link KTable} by adding nodes to the graph. Owned by the thread that builds the topology. */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
+    private final @Nullable String store;
+
+    DslTable(
+            Graph graph,
+            String node,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            @Nullable String store,
+            TableOrigin origin) {
+        super(graph, node, keySerde, valueSerde, origin);
+        this.store = store;
+    }
+
+    @Override
+    public KStream<K, V> toStream() {
+        return toStream(UNNAMED);
+    }
+
+    @Override
+    public KStream<K, V> toStream(Named named) {
+        String name = graph.name(given(named), "KTABLE-TOSTREAM-");
+        graph.addProcessor(name, node, PassThrough.factory());
+        return new DslStream<>(graph, name, keySerde, valueSerde, false);
+    }
+
+    @Override
+    public <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector) {
+        return toStream().selectKey(selector);
+    }
+
+    @Override
+    public <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named) {
+        return toStream(named).selectKey(selector);
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
+        return filter(predicate, null, null, true);
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
+        return filter(predicate, given(named), null, true);
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
+        return filter(predicate, UNNAMED, materialized);
+    }
+
+    @Override
+    public KTable<K, V> filter(
+            Predicate<? super K, ? super V> predicate, Named named, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return filter(predicate, given(named), materialized, true);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
+        return filter(predicate, null, null, false);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named) {
+        return filter(predicate, given(named), null, false);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
+        return filterNot(predicate, UNNAMED, materialized);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(
+            Predicate<? super K, ? super V> predicate, Named named, Materialized<K, V, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return filter(predicate, given(named), materialized, false);
+    }
+
+    private KTable<K, V> filter(
+            Predicate<? super K, ? super V> predicate,
+            @Nullable Named named,
+            @Nullable Materialized<K, V, ?> materialized,
+            boolean kept) {
+        Objects.requireNonNull(predicate, "predicate can't be null");
+        Predicate<@Nullable Object, Object> test = (Predicate<@Nullable Object, Object>) (Predicate<?, ?>) predicate;
+        return made(
+                "KTABLE-FILTER-",
+                (key, value) -> test.test(key, value) == kept ? value : null,
+                true,
+                named,
+                materialized,
+                valueSerde);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
+        return mapped(withKey(mapper), null, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named) {
+        return mapped(withKey(mapper), given(named), null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
+        return mapValues(mapper, UNNAMED, materialized);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapper<? super V, ? extends R> mapper, Named named, Materialized<K, R, ?> materialized) {
+        return mapValues(withKey(mapper), named, materialized);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
+        return mapped(mapper, null, null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Named named) {
+        return mapped(mapper, given(named), null);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
+        return mapValues(mapper, UNNAMED, materialized);
+    }
+
+    @Override
+    public <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper,
+            Named named,
+            Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return mapped(mapper, given(named), materialized);
+    }
+
+    private static <K, V, R> ValueMapperWithKey<K, V, R> withKey(ValueMapper<? super V, ? extends R> mapper) {
+        Objects.requireNonNull(mapper, "mapper can't be null");
+        return (key, value) -> mapper.apply(value);
+    }
+
+    private <R> KTable<K, R> mapped(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(mapper, "mapper can't be null");
+        var map = (ValueMapperWithKey<@Nullable Object, Object, @Nullable Object>) (ValueMapperWithKey<?, ?, ?>) mapper;
+        return made("KTABLE-MAPVALUES-", map::apply, false, named, materialized, null);
+    }
+
+    private <R> KTable<K, R> made(
+            String prefix,
+            BiFunction<@Nullable Object, Object, @Nullable Object> mapper,
+            boolean isFilter,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized,
+            @Nullable Serde<R> inherited) {
+        if (materialized != null && materialized.named() == null) {
+            graph.newName(prefix); // a number is used up for the store that is not kept: Kafka Streams does so
+        }
+        String name = graph.name(named, prefix);
+        TableRequirements demand = new TableRequirements();
+        Serde<K> keys = materialized != null && materialized.keySerde() != null ? materialized.keySerde() : keySerde;
+        Serde<R> values =
+                materialized != null && materialized.valueSerde() != null ? materialized.valueSerde() : inherited;
+        if (isFilter && origin.sendOldValues(false)) {
+            demand.requireOldValues(); // then what was not there before need not be deleted
+        }
+        boolean isDropping =
+                isFilter && !origin.isVersioned(); // a version that is filtered out is a version still (KIP-914)
+        if (materialized == null || materialized.named() == null) {
+            if (materialized != null) {
+                MaterializedStores.withoutTtl(
+                        materialized, "a table without a store", "name its store with Materialized.as");
+            }
+            graph.addProcessor(name, node, TableMap.of(mapper, isDropping, demand));
+            return new DslTable<>(graph, name, keys, values, null, TableOrigin.mapped(origin, mapper, demand));
+        }
+        StoredTable table = StoredTable.of(materialized.named().name(), materialized, keys, values);
+        graph.addProcessor(name, node, TableMap.stored(table.kept(), mapper, isDropping, demand));
+        table.addTo(graph, name);
+        return new DslTable<>(
+                graph,
+                name,
+                keys,
+                values,
+                table.kept().name(),
+                TableOrigin.stored(table.kept(), table.shape(), demand));
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            String... stateStoreNames) {
+        return transformed(transformerSupplier, null, null, stateStoreNames);
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Named named,
+            String... stateStoreNames) {
+        return transformed(transformerSupplier, null, given(named), stateStoreNames);
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Materialized<K, R, ?> materialized,
+            String... stateStoreNames) {
+        return transformValues(transformerSupplier, materialized, UNNAMED, stateStoreNames);
+    }
+
+    @Override
+    public <R> KTable<K, R> transformValues(
+            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
+            Materialized<K, R, ?> materialized,
+            Named named,
+            String... stateStoreNames) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return transformed(transformerSupplier, materialized, given(named), stateStoreNames);
+    }
+
+    private <R> KTable<K, R> transformed(
+            ValueTransformerWithKeySupplier<?, ?, ?> supplier,
+            @Nullable Materialized<K, R, ?> materialized,
+            @Nullable Named named,
+            String... stateStoreNames) {
+        String name = graph.name(named, "KTABLE-TRANSFORMVALUES-");
+        Serde<K> keys = materialized != null && materialized.keySerde() != null ? materialized.keySerde() : keySerde;
+        Serde<R> values = materialized == null ? null : materialized.valueSerde();
+        TableRequirements demand = new TableRequirements();
+        var maker = TransformerContext.maker(supplier);
+        List<String> stores = new ArrayList<>(List.of(stateStoreNames));
+        BuiltInStoreBuilder.storesOf(supplier).forEach(store -> stores.add(store.name()));
+        if (materialized == null || materialized.named() == null) {
+            graph.addProcessor(
+                    name,
+                    node,
+                    TableTransform.of(maker, demand),
+                    BuiltInStoreBuilder.storesOf(supplier),
+                    stateStoreNames);
+            return new DslTable<>(
+                    graph, name, keys, values, null, TableOrigin.transformed(origin, maker, stores, demand));
+        }
+        StoredTable table = StoredTable.of(materialized.named().name(), materialized, keys, values);
+        graph.addProcessor(
+                name,
+                node,
+                TableTransform.stored(table.kept(), maker, demand),
+                BuiltInStoreBuilder.storesOf(supplier),
+                stateStoreNames);
+        table.addTo(graph, name);
+        return new DslTable<>(
+                graph,
+                name,
+                keys,
+                values,
+                table.kept().name(),
+                TableOrigin.stored(table.kept(), table.shape(), demand));
+    }
+
+    @Override
+    public <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector) {
+        return groupBy(selector, Grouped.with(null, null));
+    }
+
+    @Override
+    public <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector,
+            Grouped<L, R> grouped) {
+        Objects.requireNonNull(selector, "selector can't be null");
+        Objects.requireNonNull(grouped, "grouped can't be null");
+        var select = (KeyValueMapper<Object, Object, @Nullable KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) selector;
+        String name = graph.name(grouped.named(), "KTABLE-SELECT-");
+        origin.sendOldValues(true);
+        graph.addProcessor(name, node, TableRegroup.of((key, value) -> entry(select.apply(key, value))));
+        return new DslGroupedTable<>(graph, name, grouped);
+    }
+
+    @SuppressWarnings("NullAway") // null says: in no group
+    private static Map.Entry<?, ?> entry(@Nullable KeyValue<?, ?> pair) {
+        return pair == null ? null : new AbstractMap.SimpleImmutableEntry<>(pair.key, pair.value);
+    }
+
+    @Override
+    public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
+        if (!(suppressed instanceof Suppression<?> how)) {
+            throw new IllegalArgumentException(
+                    "Expected the result of Suppressed.untilWindowCloses or untilTimeLimit, but found " + suppressed);
+        }
+        Duration limit = how.limit();
+        Named named = how.named();
+        String name = named != null ? named.name() : graph.newName("KTABLE-SUPPRESS-");
+        String kept = named != null ? named.name() + "-store" : graph.storeName(null, "KTABLE-SUPPRESS-");
+        long openMs = origin.windowOpenMs();
+        if (limit == null && openMs == TableOrigin.NO_WINDOWS) {
+            throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but " + node
+                    + " is none; use untilTimeLimit, or suppress directly behind the windowed aggregation");
+        }
+        if (origin.isVersioned()) {
+            String reason = "suppress() is only supported for tables without versions, but " + node
+                    + " has them, or inherits them; leave suppress out, or the versioned store";
+            if (store != null) {
+                throw new TopologyException(reason);
+            }
+            // Kafka Streams finds inherited versions in build().
+            graph.builder().reject(reason);
+        }
+        origin.sendOldValues(true);
+        Suppression.Limits buffer = how.buffer();
+        Suppress.SuppressConfig plan = new Suppress.SuppressConfig(
+                limit == null,
+                limit == null ? openMs : limit.toMillis(),
+                buffer.maxRecords(),
+                buffer.maxBytes(),
+                how.isStrict(),
+                limit == null);
+        graph.builder()
+                .addStore(
+                        new StoreSpec(kept, ValueLayout.PLAIN, buffer.isLogged())
+                                .withChangelogConfig(buffer.changelogConfig()),
+                        new StoreSerdes(keySerde, valueSerde));
+        AggregateStore held = new AggregateStore(kept, keySerde, valueSerde, false);
+        TableRequirements demand = new TableRequirements();
+        graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan), List.of(kept)));
+        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, demand));
+    }
+
+    @Override
+    public @Nullable String queryableStoreName() {
+        return store;
+    }
+
+    DslTable<K, V> withStoreName(String name) {
+        return new DslTable<>(graph, node, keySerde, valueSerde, name, origin);
+    }
+
+    static <K, V> DslTable<K, V> of(KTable<K, V> table) {
+        return (DslTable<K, V>) Objects.requireNonNull(table, "table cannot be null");
+    }
+}

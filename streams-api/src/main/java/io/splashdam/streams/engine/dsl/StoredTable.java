@@ -1,0 +1,33 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.kstream.Materialized;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** A table's store, not yet part of the graph. */
+public record StoredTable(AggregateStore kept, StoreSpec spec) {
+    public static StoredTable of(
+            String name, Materialized<?, ?, ?> how, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        return new StoredTable(
+                new AggregateStore(name, keySerde, valueSerde, how.isCached()),
+                MaterializedStores.logged(how, new StoreSpec(name, ValueLayout.TIMESTAMPED, true, how.shape())));
+    }
+
+    StoreShape shape() {
+        return spec.shape();
+    }
+
+    void addTo(Graph graph) {
+        graph.builder().addStore(spec, new StoreSerdes(kept.keySerde(), kept.valueSerde()));
+    }
+
+    void addTo(Graph graph, String node) {
+        addTo(graph);
+        graph.builder().connect(node, kept.name());
+    }
+}

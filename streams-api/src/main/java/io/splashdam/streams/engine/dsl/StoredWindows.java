@@ -1,0 +1,56 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.operator.window.WindowedChanges;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Windowed;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the store of a windowed aggregation before it is part of the graph. Immutable. */
+record StoredWindows<K, A>(
+        WindowCut windows,
+        Materialized<K, A, ?> materialized,
+        String name,
+        @Nullable Serde<K> keys,
+        @Nullable Serde<A> values,
+        WindowedChanges changes) {
+
+    AggregateStore kept() {
+        return new AggregateStore(name, keys, values, materialized.isCached());
+    }
+
+    StoreSpec spec() {
+        long retentionMs = MaterializedStores.retentionMs(materialized, windows.neededMs(), name, windows.needs());
+        StoreSpec spec = windows.spec(name, retentionMs, changes.emit());
+        return spec.shape().kind() == StoreShape.Kind.SESSION
+                ? MaterializedStores.ofSessions(materialized, spec, changes.emit())
+                : MaterializedStores.ofWindows(
+                        materialized,
+                        spec,
+                        serdes().windowSizeMs(),
+                        windows instanceof WindowCut.Sliding,
+                        changes.emit());
+    }
+
+    StoreSerdes serdes() {
+        return windows.serdes(keys, values);
+    }
+
+    /** Returns the table whose changes a node forwards. */
+    KTable<Windowed<K>, A> table(Graph graph, String node) {
+        Serde<Windowed<K>> windowed = keys == null ? null : windows.windowedSerde(keys);
+        return new DslTable<>(
+                graph,
+                node,
+                windowed,
+                values,
+                materialized.named() == null ? null : name,
+                TableOrigin.windowed(TableView.ofWindows(kept()), changes.requirements(), windows.openMs()));
+    }
+}

@@ -1,0 +1,237 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.engine.operator.LateRecords;
+import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.join.JoinBuffer;
+import io.splashdam.streams.engine.operator.join.SelfJoin;
+import io.splashdam.streams.engine.operator.join.StreamStreamJoin;
+import io.splashdam.streams.engine.stores.StoreTypes;
+import io.splashdam.streams.engine.topology.EditableGraph;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.DslStoreFormat;
+import io.splashdam.streams.errors.StreamsException;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import io.splashdam.streams.state.DslWindowParams;
+import io.splashdam.streams.state.WindowBytesStoreSupplier;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the nodes of a join of two streams.
+ *
+ * <pre>
+ *   left ──► windowed (its store) ──► join this (the other's store) ──┐
+ *                                          waiting records            ├─► merge
+ *   right ─► windowed (its store) ──► join other (the other's store) ─┘
+ * </pre>
+ */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+final class StreamStreamJoins<K, V1, V2, R> {
+    private static final String JOIN_THIS = "KSTREAM-JOINTHIS-";
+    private static final String OUTER_THIS = "KSTREAM-OUTERTHIS-";
+
+    private final Graph graph;
+    private final JoinWindows windows;
+    private final StreamJoined<K, V1, V2> how;
+    private final boolean isLeftOuter;
+    private final boolean isRightOuter;
+    private final StreamStreamJoin.Joiner joiner;
+
+    @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
+    StreamStreamJoins(
+            Graph graph,
+            JoinWindows windows,
+            StreamJoined<K, V1, V2> how,
+            boolean isLeftOuter,
+            boolean isRightOuter,
+            ValueJoinerWithKey<? super K, ? super V1, ? super V2, ? extends R> joiner) {
+        this.graph = graph;
+        this.windows = windows;
+        this.how = how;
+        this.isLeftOuter = isLeftOuter;
+        this.isRightOuter = isRightOuter;
+        var join = (ValueJoinerWithKey<@Nullable Object, @Nullable Object, @Nullable Object, @Nullable Object>)
+                (ValueJoinerWithKey<?, ?, ?, ?>) joiner;
+        this.joiner = join::apply;
+    }
+
+    /** Nodes whose keys are in their partitions; answers the merging one. */
+    String add(String left, String right, StreamSerdes<K, V1> leftSerdes, StreamSerdes<K, V2> rightSerdes) {
+        String leftBuffer = graph.name(how.named(), "-this-windowed", "KSTREAM-WINDOWED-");
+        String rightBuffer = graph.name(how.named(), "-other-windowed", "KSTREAM-WINDOWED-");
+        String leftGenerated = graph.newName(isRightOuter ? OUTER_THIS : JOIN_THIS);
+        String rightGenerated = graph.newName(isLeftOuter ? "KSTREAM-OUTEROTHER-" : "KSTREAM-JOINOTHER-");
+        String leftSuffix = isRightOuter ? "-outer-this-join" : "-this-join";
+        String rightSuffix = isLeftOuter ? "-outer-other-join" : "-other-join";
+        String merge = graph.name(how.named(), "-merge", "KSTREAM-MERGE-");
+        Serde<K> keys = how.keySerde() != null ? how.keySerde() : graph.inherited(leftSerdes.key());
+        JoinBuffer.Side leftSide = side(
+                how.thisStoreSupplier(),
+                leftGenerated,
+                leftSuffix,
+                keys,
+                how.valueSerde() != null ? how.valueSerde() : graph.inherited(leftSerdes.value()));
+        JoinBuffer.Side rightSide = side(
+                how.otherStoreSupplier(),
+                rightGenerated,
+                rightSuffix,
+                keys,
+                how.otherValueSerde() != null ? how.otherValueSerde() : graph.inherited(rightSerdes.value()));
+        String waiting = (isLeftOuter || isRightOuter) && windows.waitsForMatches()
+                ? addWaiting(leftGenerated, keys, leftSide)
+                : null;
+        graph.add(new ProcessorNode(
+                leftBuffer,
+                List.of(left),
+                JoinBuffer.of(leftSide, how.lateTopic() != null),
+                List.of(leftSide.store())));
+        graph.add(new ProcessorNode(
+                rightBuffer,
+                List.of(right),
+                JoinBuffer.of(rightSide, how.lateTopic() != null),
+                List.of(rightSide.store())));
+        addLate(leftBuffer, leftSide);
+        addLate(rightBuffer, rightSide);
+        String joinThis = how.named() != null ? how.named().name() + leftSuffix : leftGenerated;
+        String joinOther = how.named() != null ? how.named().name() + rightSuffix : rightGenerated;
+        graph.add(new ProcessorNode(
+                joinThis,
+                List.of(leftBuffer),
+                StreamStreamJoin.of(plan(true, isLeftOuter, leftSide, rightSide, waiting)),
+                waiting == null ? List.of(rightSide.store()) : List.of(rightSide.store(), waiting)));
+        graph.add(new ProcessorNode(
+                joinOther,
+                List.of(rightBuffer),
+                StreamStreamJoin.of(plan(false, isRightOuter, leftSide, rightSide, waiting)),
+                waiting == null ? List.of(leftSide.store()) : List.of(leftSide.store(), waiting)));
+        graph.add(new ProcessorNode(merge, List.of(joinThis, joinOther), PassThrough.factory(), List.of()));
+        graph.builder().join(merge, left, right);
+        if (isLeftOuter || isRightOuter) {
+            graph.keepNullKeysBefore(merge);
+        }
+        if (how.lateTopic() == null) {
+            graph.addSelfJoinRewrite(() -> useOneStore(
+                    List.of(leftBuffer, rightBuffer, joinThis, joinOther, merge),
+                    leftSide,
+                    Arrays.asList(rightSide.store(), waiting)));
+        }
+        return merge;
+    }
+
+    /**
+     * Replaces the nodes by a {@link SelfJoin} if both sides have the same parent.
+     *
+     * @param names the left buffer, the three nodes that become unnecessary, beginning with the right buffer, and the
+     *     merge
+     */
+    private void useOneStore(List<String> names, JoinBuffer.Side side, List<@Nullable String> otherStores) {
+        EditableGraph nodes = graph.builder().edit();
+        if (nodes.upstream(names.get(0)).equals(nodes.upstream(names.get(1)))) {
+            names.subList(1, 4).forEach(nodes::remove);
+            otherStores.stream().filter(Objects::nonNull).forEach(graph.builder()::removeStore);
+            nodes.replace(new ProcessorNode(
+                    names.get(4), List.of(names.get(0)), SelfJoin.of(side, windows, joiner), List.of(side.store())));
+        }
+    }
+
+    private void addLate(String buffer, JoinBuffer.Side side) {
+        if (how.lateTopic() != null) {
+            graph.add(new SinkNode(
+                    buffer + LateRecords.NODE_SUFFIX,
+                    List.of(buffer),
+                    how.lateTopic(),
+                    side.keySerde(),
+                    side.valueSerde(),
+                    null,
+                    null));
+        }
+    }
+
+    private JoinBuffer.Side side(
+            @Nullable WindowBytesStoreSupplier supplier,
+            String generated,
+            String suffix,
+            @Nullable Serde<K> keys,
+            @Nullable Serde<?> values) {
+        String name = (how.storeName() != null ? how.storeName().name() + suffix : generated) + "-store";
+        if (supplier != null) {
+            name = checkedName(supplier);
+        }
+        DslWindowParams params = new DslWindowParams(
+                name,
+                Duration.ofMillis(windows.size() + windows.gracePeriodMs()),
+                Duration.ofMillis(windows.size()),
+                true,
+                EmitStrategy.onWindowUpdate(),
+                false,
+                DslStoreFormat.PLAIN);
+        // As in Kafka Streams, the changelog is not compacted, because each record has a key of its own.
+        Map<String, String> changelogConfig = new HashMap<>(how.changelogConfig());
+        changelogConfig.put("cleanup.policy", "delete");
+        graph.builder()
+                .addStore(
+                        new StoreSpec(
+                                        name,
+                                        ValueLayout.PLAIN,
+                                        how.isLogged(),
+                                        StoreShape.window(windows.size() + windows.gracePeriodMs(), true))
+                                .withType(StoreTypes.ofDsl(
+                                        supplier, how.storeType(), suppliers -> suppliers.windowStore(params)))
+                                .withChangelogConfig(changelogConfig),
+                        new StoreSerdes(keys, values));
+        return new JoinBuffer.Side(name, keys, values);
+    }
+
+    private String checkedName(WindowBytesStoreSupplier supplier) {
+        if (!supplier.retainDuplicates()) {
+            throw new StreamsException("The store " + supplier.name() + " of a join must retain duplicates");
+        }
+        if (supplier.windowSize() != windows.size()
+                || supplier.retentionPeriod() != windows.size() + windows.gracePeriodMs()) {
+            throw new StreamsException("The window size and retention of store " + supplier.name() + " do not match "
+                    + windows + "; the retention must be the size plus the grace period");
+        }
+        return supplier.name();
+    }
+
+    private String addWaiting(String leftGenerated, @Nullable Serde<K> keys, JoinBuffer.Side left) {
+        WindowBytesStoreSupplier supplier = how.thisStoreSupplier();
+        Named storeName = supplier != null ? Named.as(supplier.name()) : how.storeName();
+        String name = storeName != null
+                ? storeName.name() + (isRightOuter ? "-outer-shared-join" : "-left-shared-join")
+                : "KSTREAM-OUTERSHARED-"
+                        + leftGenerated.substring(isRightOuter ? OUTER_THIS.length() : JOIN_THIS.length());
+        graph.builder()
+                .addStore(
+                        new StoreSpec(name + "-store", ValueLayout.PLAIN, how.isLogged())
+                                .withType(new StoreType.Companion(left.store()))
+                                .withChangelogConfig(how.changelogConfig()),
+                        new StoreSerdes(keys, left.valueSerde()));
+        return name + "-store";
+    }
+
+    private StreamStreamJoin.SideConfig plan(
+            boolean isLeft, boolean isOuter, JoinBuffer.Side left, JoinBuffer.Side right, @Nullable String waiting) {
+        return new StreamStreamJoin.SideConfig(windows, isLeft, isOuter, left, right, waiting, joiner);
+    }
+
+    /** The serdes of a stream, which may be unknown. */
+    record StreamSerdes<K, V>(
+            @Nullable Serde<K> key, @Nullable Serde<V> value) {}
+}

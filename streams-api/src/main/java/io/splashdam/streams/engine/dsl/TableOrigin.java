@@ -1,0 +1,258 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.join.TableTableJoin;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.Suppress;
+import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableTransform;
+import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.operator.table.ValueTransform;
+import io.splashdam.state.StoreShape;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What stands behind a {@link KTable} while its topology is built: how it is looked into, and whether it says what its changes replace. */
+interface TableOrigin {
+    /**
+     * Asks for what each change replaces.
+     *
+     * @param isForced true: a table that is not kept is kept from now on, if it must be
+     * @return false when it cannot be known
+     */
+    boolean sendOldValues(boolean isForced);
+
+    /** How another operator looks into the table; one that must be kept for that is kept from now on. */
+    TableView view();
+
+    /** No windows stand behind the table. */
+    long NO_WINDOWS = -1;
+
+    /** How long after its end a window behind the table may still change, in milliseconds; {@link #NO_WINDOWS} for a table without. */
+    default long windowOpenMs() {
+        return NO_WINDOWS;
+    }
+
+    /** No versions stand behind the table. */
+    long NO_VERSIONS = -1;
+
+    /** How far back behind stream time the table's versions are known, in milliseconds; {@link #NO_VERSIONS} for a table without. */
+    default long historyMs() {
+        return NO_VERSIONS;
+    }
+
+    default boolean isVersioned() {
+        return historyMs() != NO_VERSIONS;
+    }
+
+    /** A table that holds the changes of another one back. */
+    static TableOrigin suppressed(TableOrigin above, AggregateStore buffer, TableRequirements demand) {
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                return above.sendOldValues(isForced);
+            }
+
+            @Override
+            public TableView view() {
+                demand.requireStore();
+                return Suppress.view(buffer, above.view());
+            }
+
+            @Override
+            public long windowOpenMs() {
+                return above.windowOpenMs();
+            }
+        };
+    }
+
+    /** A table that lies in a store. */
+    static TableOrigin stored(AggregateStore store, StoreShape shape, TableRequirements demand) {
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                demand.requireOldValues();
+                return true;
+            }
+
+            @Override
+            public TableView view() {
+                return TableView.ofStore(store);
+            }
+
+            @Override
+            public long historyMs() {
+                return historyMsOf(shape);
+            }
+        };
+    }
+
+    /** The same table, which asks another one, too, for what its changes replace. */
+    default TableOrigin askingToo(TableOrigin other) {
+        TableOrigin kept = this;
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                return other.sendOldValues(isForced) && kept.sendOldValues(isForced);
+            }
+
+            @Override
+            public TableView view() {
+                return kept.view();
+            }
+
+            @Override
+            public long historyMs() {
+                return kept.historyMs();
+            }
+        };
+    }
+
+    /** A table of windows. */
+    static TableOrigin windowed(TableView view, TableRequirements demand, long openMs) {
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                demand.requireOldValues();
+                return true;
+            }
+
+            @Override
+            public TableView view() {
+                return view;
+            }
+
+            @Override
+            public long windowOpenMs() {
+                return openMs;
+            }
+        };
+    }
+
+    /** A table whose values are made of those of the one above. */
+    static TableOrigin mapped(
+            TableOrigin above,
+            BiFunction<@Nullable Object, Object, @Nullable Object> mapper,
+            TableRequirements demand) {
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                boolean isSent = above.sendOldValues(isForced);
+                if (isSent) {
+                    demand.requireOldValues();
+                }
+                return isSent;
+            }
+
+            @Override
+            public TableView view() {
+                return above.view().mapped(mapper);
+            }
+
+            @Override
+            public long historyMs() {
+                return above.historyMs();
+            }
+
+            @Override
+            public long windowOpenMs() {
+                return above.windowOpenMs();
+            }
+        };
+    }
+
+    /** A table whose values are made of those of the one above by something that each task has. */
+    static TableOrigin transformed(
+            TableOrigin above,
+            Function<OperatorContext, ValueTransform> maker,
+            List<String> stores,
+            TableRequirements demand) {
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                boolean isSent = above.sendOldValues(isForced);
+                if (isSent) {
+                    demand.requireOldValues();
+                }
+                return isSent;
+            }
+
+            @Override
+            public TableView view() {
+                return TableTransform.view(above.view(), maker, stores);
+            }
+
+            @Override
+            public long historyMs() {
+                return above.historyMs();
+            }
+
+            @Override
+            public long windowOpenMs() {
+                return above.windowOpenMs();
+            }
+        };
+    }
+
+    /** A table of what two others have for the same keys. */
+    static TableOrigin joined(TableOrigin left, TableOrigin right, TableTableJoin.Join join, TableRequirements demand) {
+        return new TableOrigin() {
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                left.sendOldValues(true);
+                right.sendOldValues(true);
+                demand.requireOldValues();
+                return true;
+            }
+
+            @Override
+            public TableView view() {
+                return TableTableJoin.view(left.view(), right.view(), join);
+            }
+
+            @Override
+            public long windowOpenMs() {
+                return Math.max(left.windowOpenMs(), right.windowOpenMs());
+            }
+        };
+    }
+
+    /** A table that is read: kept when it has a name to be asked by, or as soon as somebody needs it. */
+    static TableOrigin source(Graph graph, String node, StoredTable table, TableRequirements demand) {
+        return new TableOrigin() {
+            private void keep() {
+                if (!demand.isStoreRequired()) {
+                    demand.requireStore();
+                    table.addTo(graph, node);
+                }
+            }
+
+            @Override
+            public boolean sendOldValues(boolean isForced) {
+                if (!isForced && !demand.isStoreRequired()) {
+                    return false;
+                }
+                keep();
+                demand.requireOldValues();
+                return true;
+            }
+
+            @Override
+            public TableView view() {
+                keep();
+                return TableView.ofStore(table.kept());
+            }
+
+            @Override
+            public long historyMs() {
+                return historyMsOf(table.shape());
+            }
+        };
+    }
+
+    private static long historyMsOf(StoreShape shape) {
+        return shape.kind() == StoreShape.Kind.VERSIONED ? shape.retentionMs() : NO_VERSIONS;
+    }
+}

@@ -1,0 +1,69 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.join.TableTableJoin;
+import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableSource;
+import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Named;
+import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the nodes of a join of two tables.
+ *
+ * <pre>
+ *   left ──► join this (looks into right) ──┐
+ *                                           ├─► merge (its store, if it is kept)
+ *   right ─► join other (looks into left) ──┘
+ * </pre>
+ */
+record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K, O> right, TableTableJoin.Join join) {
+    private static final String MERGE = "KTABLE-MERGE-";
+
+    KTable<K, R> add(@Nullable Named named, @Nullable Materialized<K, R, ?> materialized) {
+        String store = materialized == null ? null : graph.storeName(materialized.named(), MERGE);
+        String merge = graph.name(named, MERGE);
+        if (join.kind() != TableTableJoin.Kind.INNER) {
+            left.origin().sendOldValues(true); // what was not there before need not be deleted
+        }
+        if (join.kind() == TableTableJoin.Kind.OUTER) {
+            right.origin().sendOldValues(true);
+        }
+        String joinThis = graph.name(named, "-join-this", "KTABLE-JOINTHIS-");
+        String joinOther = graph.name(named, "-join-other", "KTABLE-JOINOTHER-");
+        TableRequirements demand = new TableRequirements();
+        addSide(joinThis, left.node(), right.origin().view(), true, demand);
+        addSide(joinOther, right.node(), left.origin().view(), false, demand);
+        Serde<K> keys =
+                materialized != null && materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();
+        Serde<R> values = materialized == null ? null : materialized.valueSerde();
+        graph.builder().join(merge, left.node(), right.node());
+        TableOrigin joined = TableOrigin.joined(left.origin(), right.origin(), join, demand);
+        if (store == null || materialized == null) {
+            addMerge(merge, joinThis, joinOther, PassThrough.factory());
+            return new DslTable<>(graph, merge, keys, values, null, joined);
+        }
+        TableRequirements kept = new TableRequirements();
+        kept.requireStore();
+        StoredTable table = StoredTable.of(store, materialized, keys, values);
+        TableOrigin origin = TableOrigin.stored(table.kept(), table.shape(), kept);
+        addMerge(merge, joinThis, joinOther, TableSource.ofChanges(table.kept(), kept));
+        table.addTo(graph, merge);
+        return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
+    }
+
+    private void addSide(String name, String parent, TableView other, boolean isLeft, TableRequirements demand) {
+        graph.add(new ProcessorNode(
+                name, List.of(parent), TableTableJoin.of(other, join, isLeft, demand), other.stores()));
+    }
+
+    private void addMerge(String name, String joinThis, String joinOther, OperatorFactory factory) {
+        graph.add(new ProcessorNode(name, List.of(joinThis, joinOther), factory, List.of()));
+    }
+}

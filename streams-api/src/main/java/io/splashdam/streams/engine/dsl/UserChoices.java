@@ -1,0 +1,111 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.operator.RowTimestampExtractor;
+import io.splashdam.streams.engine.operator.RowTopicExtractor;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.SinkPartitioner;
+import io.splashdam.streams.processor.StreamPartitioner;
+import io.splashdam.streams.processor.TimestampExtractor;
+import io.splashdam.streams.processor.TopicNameExtractor;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Shows users' functions about times, topics and partitions to sources and sinks. */
+@SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
+public final class UserChoices {
+
+    private UserChoices() {}
+
+    public static @Nullable RowTimestampExtractor times(@Nullable TimestampExtractor extractor) {
+        return extractor == null ? null : new Times(extractor);
+    }
+
+    private record Times(TimestampExtractor extractor) implements RowTimestampExtractor {
+        @Override
+        public long timeMs(Origin origin, Row row, long partitionTimeMs) {
+            return extractor.extract(
+                    new ConsumerRecord<>(
+                            origin.topic(),
+                            origin.partition().partition(),
+                            origin.offset(),
+                            row.timestampMs(),
+                            TimestampType.CREATE_TIME,
+                            row.key().length(),
+                            row.value().length(),
+                            row.key().get(),
+                            row.value().get(),
+                            new RecordHeaders(row.headers()),
+                            Optional.empty()),
+                    partitionTimeMs);
+        }
+
+        @Override
+        public RowTimestampExtractor forTask() {
+            return extractor instanceof ConfiguredExtractor configured ? new Times(configured.newInstance()) : this;
+        }
+    }
+
+    static @Nullable RowPartitioner partitions(@Nullable StreamPartitioner<?, ?> partitioner) {
+        if (partitioner == null) {
+            return null;
+        }
+        var choose = (StreamPartitioner<Object, Object>) partitioner;
+        return (topic, row, partitions) -> choose.partitions(
+                        topic, row.key().get(), row.value().get(), new RecordHeaders(row.headers()), partitions)
+                .map(chosen -> chosen.stream().mapToInt(Integer::intValue).toArray())
+                .orElse(null);
+    }
+
+    /** The same of a partitioner that is asked with keys only. */
+    static @Nullable RowPartitioner partitionsByKey(@Nullable StreamPartitioner<?, Void> partitioner) {
+        if (partitioner == null) {
+            return null;
+        }
+        var choose = (StreamPartitioner<Object, Void>) partitioner;
+        return partitions((StreamPartitioner<Object, Object>)
+                (topic, key, value, count) -> choose.partitions(topic, key, null, count));
+    }
+
+    /** The user's choice, else by the key; windows of a key go where the key would (as Kafka Streams' windowed partitioner). */
+    public static @Nullable SinkPartitioner partitions(
+            @Nullable StreamPartitioner<?, ?> partitioner, @Nullable Serde<?> keySerde) {
+        int windowBytes = keySerde == null ? 0 : Codecs.windowBytes(keySerde);
+        return partitioner == null && windowBytes > 0 ? new KeyPrefixPartitioner(windowBytes) : partitions(partitioner);
+    }
+
+    public static RowTopicExtractor topics(TopicNameExtractor<?, ?> extractor) {
+        Objects.requireNonNull(extractor, "topicExtractor cannot be null");
+        var choose = (TopicNameExtractor<Object, Object>) extractor;
+        return new RowTopicExtractor() {
+            @Override
+            public String topic(Row row) {
+                Origin origin = row.origin() != null ? row.origin() : Origin.unknown();
+                return choose.extract(
+                        row.key().get(),
+                        row.value().get(),
+                        new RowContext(
+                                origin.topic(),
+                                origin.partition().partition(),
+                                origin.offset(),
+                                row.timestampMs(),
+                                new RecordHeaders(row.headers()),
+                                origin.rawKey(),
+                                origin.rawValue()));
+            }
+
+            @Override
+            public TopicNameExtractor<?, ?> given() {
+                return extractor;
+            }
+        };
+    }
+}

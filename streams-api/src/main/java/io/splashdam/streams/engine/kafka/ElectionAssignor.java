@@ -1,0 +1,76 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.streams.engine.runtime.Election;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.Configurable;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Elects one member of a consumer group. The member that was elected last keeps its role.
+ * The subscription of a member contains the generation in which it was elected, or -1.
+ *
+ * <p>The consumer creates the instance by class name, so the class is public, and calls it on its own thread.
+ */
+public final class ElectionAssignor implements ConsumerPartitionAssignor, Configurable {
+    static final String ELECTION = "splashdam.internal.election";
+
+    /** The elected member gets this partition, which exists wherever a group does. It is never read. */
+    static final TopicPartition TOKEN = new TopicPartition(ClusterImage.OFFSETS_TOPIC, 0);
+
+    private static final int NOT_ELECTED = -1;
+
+    private @Nullable KafkaElection election;
+    private int electedGeneration = NOT_ELECTED;
+
+    /** Creates an assignor. {@link #configure} must be called before it is used. */
+    public ElectionAssignor() {}
+
+    @Override
+    public void configure(Map<String, ?> configs) {
+        election = (KafkaElection) configs.get(ELECTION);
+    }
+
+    @Override
+    public String name() {
+        return "splashdam-election";
+    }
+
+    @Override
+    public ByteBuffer subscriptionUserData(Set<String> topics) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(0, electedGeneration);
+    }
+
+    @Override
+    public GroupAssignment assign(Cluster metadata, GroupSubscription group) {
+        Map<String, Integer> generations = new TreeMap<>();
+        group.groupSubscription()
+                .forEach((member, subscription) -> generations.put(
+                        member, subscription.userData().duplicate().getInt()));
+        String elected = Collections.max(generations.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
+        Map<String, Assignment> assignments = new HashMap<>();
+        for (String member : generations.keySet()) {
+            assignments.put(member, new Assignment(member.equals(elected) ? List.of(TOKEN) : List.of()));
+        }
+        return new GroupAssignment(assignments);
+    }
+
+    @Override
+    public void onAssignment(Assignment assignment, ConsumerGroupMetadata metadata) {
+        boolean isElected = !assignment.partitions().isEmpty();
+        electedGeneration = isElected ? metadata.generationId() : NOT_ELECTED;
+        Objects.requireNonNull(election).onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY);
+    }
+}

@@ -1,0 +1,135 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits with the at-least-once guarantee. Outputs and changelogs are sent as they are produced. The offsets are
+ * committed once all of them are acknowledged. After a failure between both steps, the same records are processed
+ * again.
+ *
+ * <p>Owned by a stream thread.
+ */
+final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ClientSettings settings;
+    private final String applicationId;
+    private final Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit;
+    private final SentRecords sent;
+    private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
+    private @Nullable Producer<byte[], byte[]> producer;
+
+    KafkaAtLeastOnce(KafkaCluster cluster, ClientSettings settings, String applicationId) {
+        this(cluster, settings, applicationId, offsets -> cluster.commitOffsets(applicationId, offsets));
+    }
+
+    /** Creates a commit that stores the offsets by calling {@code commit}. */
+    KafkaAtLeastOnce(
+            KafkaCluster cluster,
+            ClientSettings settings,
+            String applicationId,
+            Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit) {
+        this.commit = commit;
+        this.sent = new SentRecords(cluster, settings, this);
+        this.settings = settings;
+        this.applicationId = applicationId;
+    }
+
+    @Override
+    public TopicOutput topic(String topic) {
+        return sent.topic(topic);
+    }
+
+    /** Returns true, because the producer sends its records at the latest when it is closed. */
+    @Override
+    public boolean writesWithoutCommit() {
+        return true;
+    }
+
+    @Override
+    public Producer<byte[], byte[]> producer() {
+        Producer<byte[], byte[]> open = producer;
+        if (open == null) {
+            open = settings.clients().producer(settings.producer());
+            producer = open;
+        }
+        return open;
+    }
+
+    @Override
+    public RuntimeException convert(Exception failure) {
+        return KafkaFailure.ofWrite(settings, applicationId, failure);
+    }
+
+    @Override
+    public void offsets(Map<TopicPartition, Long> nextOffsets) {
+        offsets.putAll(nextOffsets);
+    }
+
+    @Override
+    public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+        metadata.putAll(ofOffsets);
+    }
+
+    /** Returns 0, because the producer sends records on its own and limits its buffer by {@code buffer.memory}. */
+    @Override
+    public long bufferedBytes() {
+        return 0;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> commit() {
+        do {
+            flush();
+        } while (sent.handleRefusals());
+        sent.handleFailures();
+        Map<TopicPartition, Long> ends = sent.ends();
+        if (!offsets.isEmpty()) {
+            commitOffsets();
+        }
+        abort();
+        return ends;
+    }
+
+    private void flush() {
+        try {
+            producer().flush();
+        } catch (KafkaException e) {
+            throw convert(e);
+        }
+    }
+
+    private void commitOffsets() {
+        try {
+            commit.accept(KafkaOffsets.of(offsets, metadata));
+        } catch (KafkaException e) {
+            throw KafkaFailure.ofMember(settings, applicationId, e);
+        }
+    }
+
+    @Override
+    public void abort() {
+        sent.clear();
+        offsets.clear();
+        metadata.clear();
+    }
+
+    @Override
+    public void close() {
+        Producer<byte[], byte[]> open = producer;
+        producer = null;
+        if (open != null) {
+            open.close(CLOSE_TIMEOUT);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.state.changelog.ChangelogReader;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one partition of a changelog to restore a store. It reads committed records up to the last stable offset. Owned
+ * by a stream thread.
+ */
+final class KafkaChangelog implements ChangelogReader {
+    private static final Duration POLL = Duration.ofMillis(500);
+    // The consumer has no group to leave.
+    private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
+    private static final byte[] EMPTY = {};
+
+    private final ClientSettings settings;
+    private final InstantSource clock;
+    private final TopicPartition partition;
+    private final Consumer<Object, Object> consumer;
+    private long beginningOffset;
+    private long endOffset;
+    private final long deleteRetentionMs;
+    private final boolean deletesOldRecords;
+
+    KafkaChangelog(ClientSettings settings, String topic, int number, Config config, InstantSource clock) {
+        String deleteRetention = value(config, TopicConfig.DELETE_RETENTION_MS_CONFIG);
+        String cleanup = value(config, TopicConfig.CLEANUP_POLICY_CONFIG);
+        this.deleteRetentionMs = deleteRetention == null ? Long.MAX_VALUE : Long.parseLong(deleteRetention);
+        this.deletesOldRecords = cleanup != null && cleanup.contains(TopicConfig.CLEANUP_POLICY_DELETE);
+        this.settings = settings;
+        this.clock = clock;
+        this.partition = new TopicPartition(topic, number);
+        this.consumer = settings.clients()
+                .consumer(ConsumerRole.RESTORE, settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
+        try {
+            consumer.assign(Set.of(partition));
+            refreshOffsets();
+            consumer.seek(partition, beginningOffset);
+        } catch (KafkaException e) {
+            close();
+            throw KafkaFailure.of(settings, "reading changelog " + partition, e);
+        }
+    }
+
+    private static @Nullable String value(Config config, String name) {
+        ConfigEntry entry = config.get(name);
+        return entry == null ? null : entry.value();
+    }
+
+    private void refreshOffsets() {
+        beginningOffset = KafkaOffsets.of(partition, consumer.beginningOffsets(Set.of(partition)));
+        endOffset = KafkaOffsets.of(partition, consumer.endOffsets(Set.of(partition)));
+    }
+
+    @Override
+    public boolean refresh() {
+        try {
+            refreshOffsets();
+            return true;
+        } catch (KafkaException e) {
+            throw KafkaFailure.of(settings, "reading changelog " + partition, e);
+        }
+    }
+
+    @Override
+    public long beginningOffset() {
+        return beginningOffset;
+    }
+
+    @Override
+    public long endOffset() {
+        return endOffset;
+    }
+
+    @Override
+    public long deleteRetentionMs() {
+        return deleteRetentionMs;
+    }
+
+    @Override
+    public boolean deletesOldRecords() {
+        return deletesOldRecords;
+    }
+
+    @Override
+    public long read(long fromOffset, RecordReceiver sink) {
+        return read(fromOffset, Long.MAX_VALUE, sink);
+    }
+
+    @Override
+    public long read(long fromOffset, long toOffset, RecordReceiver sink) {
+        try {
+            if (consumer.position(partition) != fromOffset) {
+                consumer.seek(partition, fromOffset);
+            }
+            long deadlineMs = clock.millis() + settings.timeoutMs();
+            while (true) {
+                ConsumerRecords<Object, Object> records = consumer.poll(POLL);
+                for (ConsumerRecord<Object, Object> record : records.records(partition)) {
+                    if (record.offset() < toOffset) {
+                        forward(record, sink);
+                    }
+                }
+                // The position also advances past transaction markers and aborted records.
+                long position = consumer.position(partition);
+                if (position > fromOffset) {
+                    return Math.min(position, toOffset);
+                }
+                if (clock.millis() > deadlineMs) {
+                    throw KafkaFailure.timeout(settings, "reading changelog " + partition + " at " + fromOffset, null);
+                }
+            }
+        } catch (OffsetOutOfRangeException e) {
+            refresh();
+            if (beginningOffset <= fromOffset) {
+                throw KafkaFailure.of(settings, "reading changelog " + partition, e);
+            }
+            return DELETED;
+        } catch (KafkaException e) {
+            throw KafkaFailure.of(settings, "reading changelog " + partition, e);
+        }
+    }
+
+    private static void forward(ConsumerRecord<Object, Object> record, RecordReceiver sink) {
+        ByteBuffer key = KafkaClients.buffer(record.key());
+        @Nullable ByteBuffer value = KafkaClients.buffer(record.value());
+        if (key == null) {
+            return;
+        }
+        if (sink.needsHeaders()) {
+            record.headers().forEach(header -> sink.acceptHeader(header.key(), header.value()));
+        }
+        sink.accept(
+                record.timestamp(),
+                key.array(),
+                key.arrayOffset() + key.position(),
+                key.remaining(),
+                value == null ? EMPTY : value.array(),
+                value == null ? 0 : value.arrayOffset() + value.position(),
+                value == null ? -1 : value.remaining());
+    }
+
+    @Override
+    public void close() {
+        ClientVersion.close(consumer, CLOSE_TIMEOUT);
+    }
+}

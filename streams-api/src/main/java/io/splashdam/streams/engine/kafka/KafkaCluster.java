@@ -1,0 +1,485 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.runtime.Election;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.GroupMember;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.runtime.RecordSource;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.GroupProtocol;
+import java.lang.reflect.Constructor;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs an application on a cluster that supports Kafka's protocol: Apache Kafka, or a Splashdam broker in another
+ * process.
+ *
+ * <pre>{@code
+ * try (StreamsApp app = new StreamsApp(topology, config, KafkaCluster.at("127.0.0.1:9092", Map.of()))) {
+ *     app.start();
+ *     app.awaitEnd();
+ * }
+ * }</pre>
+ *
+ * <p>All settings reach Kafka's clients and their plug-ins, and so do those of the application.
+ * The prefixes {@code consumer.}, {@code producer.} and {@code admin.}
+ * restrict a setting to one client. The additional setting {@code cluster.timeout.ms} (default 60,000) stops the
+ * application if the cluster does not respond for longer.
+ *
+ * <p>Thread-safe.
+ */
+public final class KafkaCluster implements LogClient {
+
+    private static final long AUTO_CREATE_TIMEOUT_MS = 20_000;
+
+    private final ClientSettings settings;
+    private final SharedAdminClient admin;
+    private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
+    private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
+
+    /** Returns the users with READ on a group, or is null if the cluster has to be asked. */
+    private final @Nullable Function<String, HttpUsers> readers;
+
+    /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
+    private final @Nullable Integer nodeId;
+
+    private KafkaCluster(
+            ClientSettings settings, @Nullable Integer nodeId, @Nullable Function<String, HttpUsers> readers) {
+        this.readers = readers;
+        this.nodeId = nodeId;
+        this.settings = settings;
+        this.admin = new SharedAdminClient(settings);
+    }
+
+    /**
+     * Creates a connection to a cluster. The clients are opened when they are first used.
+     *
+     * @param bootstrap addresses of the cluster in the form {@code host:port}, separated by commas
+     * @param clientConfig settings of Kafka's clients and of this class
+     */
+    public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig) {
+        return at(bootstrap, clientConfig, new KafkaClients());
+    }
+
+    /** Creates a connection like {@link #at(String, Map)}, with the given factory of clients. */
+    public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig, KafkaClients clients) {
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig, clients), null, null);
+    }
+
+    /**
+     * Creates the connection that {@code Embedded.on} returns on a node of a cluster. It keeps the defaults of an embedded
+     * log, and elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
+     *
+     * @param readers returns the node's users with READ on a group. Clients may need a login even if the nodes do not
+     */
+    public static LogClient inNode(
+            int nodeId, Function<String, HttpUsers> readers, String bootstrap, Map<String, ?> clientConfig) {
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), nodeId, readers);
+    }
+
+    /**
+     * Checks that kafka-clients has the internal classes for {@code group.protocol=streams}. They change in each version.
+     *
+     * @throws ConfigException if it has not
+     */
+    public static void checkStreamsProtocol() {
+        try {
+            Constructor<?> unused = Class.forName(
+                            "org.apache.kafka.clients.consumer.internals.StreamsRebalanceData",
+                            false,
+                            KafkaCluster.class.getClassLoader())
+                    .getConstructor(
+                            UUID.class,
+                            Optional.class,
+                            Optional.class,
+                            Map.class,
+                            Map.class,
+                            Supplier.class,
+                            Supplier.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ConfigException(
+                    "group.protocol=streams requires kafka-clients 4.4, but another version is on the class path;"
+                            + " use that version, or group.protocol=classic");
+        }
+    }
+
+    @Override
+    public LogClient withSettings(Map<String, ?> ofApplication) {
+        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), nodeId, readers);
+    }
+
+    /** Removes a static member from its group. If this fails, its session expires. */
+    void removeMember(String group, String instanceId, Duration timeout) {
+        var options = new RemoveMembersFromConsumerGroupOptions(Set.of(new MemberToRemove(instanceId)));
+        admin.tryCall(
+                "leaving group " + group,
+                timeout,
+                client -> client.removeMembersFromConsumerGroup(group, options).all());
+    }
+
+    @Override
+    public String logId() {
+        return admin.call(
+                "reading the cluster id", client -> client.describeCluster().clusterId());
+    }
+
+    @Override
+    public HttpUsers readersOf(String applicationId) {
+        return readers == null ? ClusterUsers.of(settings.admin(), applicationId) : readers.apply(applicationId);
+    }
+
+    @Override
+    public int partitionCount(String topic) {
+        TopicDescription description = description(topic);
+        return description == null ? -1 : description.partitions().size();
+    }
+
+    /** Returns the partitions of a topic, or none if it does not exist. */
+    List<TopicPartitionInfo> partitions(String topic) {
+        TopicDescription description = description(topic);
+        return description == null ? List.of() : description.partitions();
+    }
+
+    @Override
+    public boolean autoCreate(String topic) {
+        Map<String, Object> config = settings.producer();
+        config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, Math.min(AUTO_CREATE_TIMEOUT_MS, settings.timeoutMs()));
+        try (Producer<byte[], byte[]> producer = settings.clients().producer(config)) {
+            return !producer.partitionsFor(topic).isEmpty();
+        } catch (TimeoutException e) {
+            // A producer cannot tell a broker that refuses from one that is slow.
+            return false;
+        } catch (KafkaException e) {
+            throw KafkaFailure.of(settings, "creating topic " + topic, e);
+        }
+    }
+
+    private @Nullable TopicDescription description(String topic) {
+        try {
+            return admin.callForTopics(
+                            Set.of(topic),
+                            "describing topic " + topic,
+                            client -> client.describeTopics(List.of(topic)).allTopicNames())
+                    .get(topic);
+        } catch (LogAccessFailure e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public String topicId(String topic) {
+        TopicDescription description = description(topic);
+        if (description == null || description.topicId().equals(Uuid.ZERO_UUID)) {
+            return "";
+        }
+        Uuid id = description.topicId();
+        String text = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
+        firstTopicIds.putIfAbsent(topic, text);
+        return text;
+    }
+
+    @Override
+    public boolean isCreatedAgain(String topic) {
+        String id = topicId(topic);
+        return !id.equals(firstTopicIds.getOrDefault(topic, id));
+    }
+
+    @Override
+    public Set<String> topics() {
+        return admin.call("listing topics", client -> client.listTopics().names());
+    }
+
+    @Override
+    public void createTopicIfAbsent(String topic, int partitions, Map<String, String> config) {
+        if (partitionCount(topic) >= 0) {
+            return;
+        }
+        NewTopic wanted = new NewTopic(
+                        topic,
+                        Optional.of(partitions),
+                        settings.replicationFactor() < 0 ? Optional.empty() : Optional.of(settings.replicationFactor()))
+                .configs(config);
+        admin.callOrNull(
+                "creating topic " + topic,
+                client -> client.createTopics(List.of(wanted)).all(),
+                TopicExistsException.class);
+    }
+
+    @Override
+    public RecordSource source(ProcessingGuarantee guarantee) {
+        return new KafkaSource(this, settings, ConsumerRole.MAIN, guarantee, InstantSource.system());
+    }
+
+    @Override
+    public RecordSource globalSource(ProcessingGuarantee guarantee) {
+        return new KafkaSource(this, settings, ConsumerRole.GLOBAL, guarantee, InstantSource.system());
+    }
+
+    @Override
+    public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
+        return guarantee == ProcessingGuarantee.EXACTLY_ONCE
+                ? new KafkaTransaction(
+                        this,
+                        settings,
+                        applicationId,
+                        applicationId + "-" + taskGroup,
+                        nodeId == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
+                : new KafkaAtLeastOnce(this, settings, applicationId);
+    }
+
+    @Override
+    public long transactionTimeoutMs() {
+        return settings.transactionTimeoutMs();
+    }
+
+    /** Returns the modifiable ids of the transactions that have timed out while the application's functions ran. */
+    Set<String> slowTransactionalIds() {
+        return slowTransactionalIds;
+    }
+
+    @Override
+    public Exchange defaultExchange() {
+        return nodeId == null ? Exchange.TOPIC : Exchange.LOCAL;
+    }
+
+    @Override
+    public @Nullable Election election(String work) {
+        return nodeId == null ? null : KafkaElection.join(settings, work, nodeId);
+    }
+
+    @Override
+    public boolean hasGroups() {
+        return true;
+    }
+
+    @Override
+    public GroupMember member(
+            String applicationId, int number, ProcessingGuarantee guarantee, GroupMember.Context context) {
+        ClientSettings ofThread = settings.ofThread(number);
+        return context.settings().protocol() == GroupProtocol.STREAMS
+                ? StreamsMember.of(this, ofThread, applicationId, number, guarantee, context)
+                : new ClassicMember(this, ofThread, applicationId, number, guarantee, context);
+    }
+
+    @Override
+    public Set<TopicPartition> inOpenTransactions(Set<TopicPartition> partitions) {
+        return new OpenTransactions(admin).partitionsIn(partitions);
+    }
+
+    @Override
+    public void abortOpenTransactions(Set<TopicPartition> partitions) {
+        new OpenTransactions(admin).abort(partitions);
+    }
+
+    @Override
+    public ChangelogReader changelog(String topic, int partition) {
+        return new KafkaChangelog(settings, topic, partition, config(topic), InstantSource.system());
+    }
+
+    /** Returns the settings of a topic, or none if the application is not allowed to read them. */
+    Config configIfAllowed(String topic) {
+        try {
+            return config(topic);
+        } catch (LogAccessFailure e) {
+            if (e.getCause() instanceof AuthorizationException) {
+                return new Config(List.of());
+            }
+            throw e;
+        }
+    }
+
+    private Config config(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        Config found = admin.callForTopics(
+                        Set.of(topic),
+                        "reading the settings of topic " + topic,
+                        client -> client.describeConfigs(List.of(resource)).all())
+                .get(resource);
+        return found == null ? new Config(List.of()) : found;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> committedOffsets(String applicationId) {
+        return committedOffsets(applicationId, offsets(applicationId, false).keySet());
+    }
+
+    /** Returns the stable offsets of a group. Waits for those of the given partitions that an open transaction may change. */
+    Map<TopicPartition, Long> committedOffsets(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> committed = offsets(applicationId, true);
+        Set<TopicPartition> unstable = new HashSet<>(partitions);
+        unstable.removeAll(committed.keySet());
+        long sinceMs = InstantSource.system().millis();
+        while (!unstable.isEmpty()) {
+            admin.backOff(sinceMs, "waiting for a transaction with offsets of " + unstable);
+            stableOffsets(applicationId, unstable).forEach((partition, offset) -> {
+                unstable.remove(partition);
+                offset.ifPresent(found -> committed.put(partition, found));
+            });
+        }
+        return committed;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> latestCommittedOffsets(String applicationId) {
+        return offsets(applicationId, false);
+    }
+
+    private Map<TopicPartition, Long> offsets(String applicationId, boolean isStable) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> found = admin.callOrNull(
+                "reading the offsets of group " + applicationId,
+                client -> client.listConsumerGroupOffsets(
+                                applicationId, new ListConsumerGroupOffsetsOptions().requireStable(isStable))
+                        .partitionsToOffsetAndMetadata(),
+                GroupIdNotFoundException.class);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        if (found != null) {
+            found.forEach((partition, offset) -> {
+                if (offset != null) {
+                    offsets.put(KafkaOffsets.fromKafka(partition), offset.offset());
+                }
+            });
+        }
+        return offsets;
+    }
+
+    /**
+     * Returns the offsets that no open transaction can change. The response leaves out the other partitions, and
+     * contains null for a partition without a committed offset.
+     */
+    @Override
+    public Map<TopicPartition, OptionalLong> stableOffsets(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, OptionalLong> offsets = new HashMap<>();
+        offsetsOf(applicationId, partitions, true)
+                .forEach((partition, offset) -> offsets.put(
+                        KafkaOffsets.fromKafka(partition),
+                        offset == null ? OptionalLong.empty() : OptionalLong.of(offset.offset())));
+        return offsets;
+    }
+
+    @Override
+    public Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        if (!partitions.isEmpty()) {
+            // The caller has waited for open transactions when it read the offsets.
+            var found = offsetsOf(applicationId, partitions, false);
+            for (TopicPartition partition : partitions) {
+                OffsetAndMetadata offset = found.get(KafkaOffsets.toKafka(partition));
+                metadata.put(partition, offset == null ? "" : offset.metadata());
+            }
+        }
+        return metadata;
+    }
+
+    private Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> offsetsOf(
+            String applicationId, Set<TopicPartition> partitions, boolean isStable) {
+        ListConsumerGroupOffsetsSpec wanted = new ListConsumerGroupOffsetsSpec()
+                .topicPartitions(partitions.stream().map(KafkaOffsets::toKafka).toList());
+        return admin.call(
+                "reading the offsets of group " + applicationId,
+                client -> client.listConsumerGroupOffsets(
+                                Map.of(applicationId, wanted),
+                                new ListConsumerGroupOffsetsOptions().requireStable(isStable))
+                        .partitionsToOffsetAndMetadata(applicationId));
+    }
+
+    void commitOffsets(
+            String applicationId, Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> nextOffsets) {
+        admin.call("committing the offsets of group " + applicationId, client -> {
+            AlterConsumerGroupOffsetsResult altered = client.alterConsumerGroupOffsets(applicationId, nextOffsets);
+            return altered.all();
+        });
+    }
+
+    @Override
+    public long beginningOffset(TopicPartition partition) {
+        return offset(partition, OffsetSpec.earliest());
+    }
+
+    @Override
+    public long endOffset(TopicPartition partition) {
+        return offset(partition, OffsetSpec.latest());
+    }
+
+    @Override
+    public Map<TopicPartition, Long> logEndOffsets(Set<TopicPartition> partitions) {
+        return admin.offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    @Override
+    public long offsetForTime(TopicPartition partition, long timestampMs) {
+        long found = offset(partition, OffsetSpec.forTimestamp(timestampMs));
+        return found < 0 ? endOffset(partition) : found;
+    }
+
+    private long offset(TopicPartition partition, OffsetSpec spec) {
+        return admin.offsets(Set.of(partition), spec, IsolationLevel.READ_COMMITTED)
+                .values()
+                .iterator()
+                .next();
+    }
+
+    @Override
+    public void deleteBefore(Map<TopicPartition, Long> offsets) {
+        Map<org.apache.kafka.common.TopicPartition, RecordsToDelete> wanted = new HashMap<>();
+        offsets.forEach((partition, offset) ->
+                wanted.put(KafkaOffsets.toKafka(partition), RecordsToDelete.beforeOffset(offset)));
+        admin.callAsync(
+                "deleting processed records of " + offsets.keySet(),
+                client -> client.deleteRecords(wanted).all());
+    }
+
+    @Override
+    public void retain() {
+        admin.retain();
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+}

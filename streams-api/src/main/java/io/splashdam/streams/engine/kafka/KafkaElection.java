@@ -1,0 +1,139 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.streams.engine.runtime.Election;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Elects a node with the consumer group {@code WORK-election}. A node that restarts within the session timeout keeps its
+ * role (KIP-345). Thread-safe; a thread of its own owns the consumer.
+ */
+final class KafkaElection implements Election {
+    private static final Logger log = LoggerFactory.getLogger(KafkaElection.class);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final ClientSettings settings;
+    private final String work;
+    private final int nodeId;
+    private final Thread thread;
+    private final AtomicBoolean isVerificationDue = new AtomicBoolean();
+    private Role loggedRole = Role.UNDECIDED;
+    private volatile Role role = Role.UNDECIDED;
+    private volatile @Nullable RuntimeException failure;
+    private volatile boolean isClosing;
+
+    private KafkaElection(ClientSettings settings, String work, int nodeId) {
+        this.settings = settings;
+        this.work = work;
+        this.nodeId = nodeId;
+        this.thread = new Thread(this::run, work + "-election");
+    }
+
+    static Election join(ClientSettings settings, String work, int nodeId) {
+        KafkaElection election = new KafkaElection(settings, work, nodeId);
+        election.thread.setDaemon(true);
+        election.thread.start();
+        return election;
+    }
+
+    private void run() {
+        while (!isClosing && failure == null) {
+            try {
+                takePart();
+            } catch (FencedInstanceIdException e) {
+                // Node ids are unique, so the member id came from a coordinator that was replaced before it could store
+                // it.
+                log.warn("The election of {} has fenced node {}; joining again", work, nodeId);
+                role = Role.UNDECIDED;
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+    }
+
+    private void takePart() {
+        Map<String, Object> config = settings.member(
+                IsolationLevel.READ_UNCOMMITTED,
+                work + "-election",
+                "node-" + nodeId,
+                ElectionAssignor.class,
+                Map.of(ElectionAssignor.ELECTION, this));
+        // This consumer reads no records.
+        config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
+        try (KafkaConsumer<?, ?> consumer = new KafkaConsumer<>(config)) {
+            consumer.subscribe(List.of(ElectionAssignor.TOKEN.topic()), new ReadNothing(consumer));
+            while (!isClosing) {
+                if (isVerificationDue.getAndSet(false)) {
+                    consumer.enforceRebalance("the work has failed");
+                }
+                consumer.poll(POLL);
+            }
+            // With older clients, the others wait until the session has expired.
+            if (ClientVersion.IS_CURRENT) {
+                consumer.close(CloseOptions.timeout(LEAVE_TIMEOUT)
+                        .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+            }
+        }
+    }
+
+    void onResult(Role result) {
+        role = result;
+        if (result != loggedRole) {
+            loggedRole = result;
+            log.info("{} is {} on node {}", work, result, nodeId);
+        }
+    }
+
+    @Override
+    public Role role() {
+        RuntimeException cause = failure;
+        if (cause != null) {
+            throw new LogAccessFailure(
+                    "The election of the node that runs " + work + " has failed: " + cause.getMessage(), cause);
+        }
+        return role;
+    }
+
+    @Override
+    public void verify() {
+        role = Role.UNDECIDED;
+        isVerificationDue.set(true);
+    }
+
+    @Override
+    public void close() {
+        isClosing = true;
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private record ReadNothing(KafkaConsumer<?, ?> consumer) implements ConsumerRebalanceListener {
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            // Without a position the consumer would look for a committed offset.
+            partitions.forEach(partition -> consumer.seek(partition, 0));
+            consumer.pause(partitions);
+        }
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
+    }
+}

@@ -1,0 +1,37 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+
+/** Converts partitions and offsets to the classes of Kafka's clients and back. */
+final class KafkaOffsets {
+    private KafkaOffsets() {}
+
+    static org.apache.kafka.common.TopicPartition toKafka(TopicPartition partition) {
+        return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());
+    }
+
+    static TopicPartition fromKafka(org.apache.kafka.common.TopicPartition partition) {
+        return new TopicPartition(partition.topic(), partition.partition());
+    }
+
+    /** Returns the offset of a partition from the response of a client. */
+    static long of(
+            org.apache.kafka.common.TopicPartition partition, Map<org.apache.kafka.common.TopicPartition, Long> all) {
+        Long offset = all.get(partition);
+        if (offset == null) {
+            throw new IllegalStateException("Expected an offset of " + partition + ", but found " + all);
+        }
+        return offset;
+    }
+
+    static Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> of(
+            Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> all = new HashMap<>();
+        offsets.forEach((partition, offset) ->
+                all.put(toKafka(partition), new OffsetAndMetadata(offset, metadata.getOrDefault(partition, ""))));
+        return all;
+    }
+}

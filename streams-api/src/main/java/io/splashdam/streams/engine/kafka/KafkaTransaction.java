@@ -1,0 +1,359 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.runtime.CommitFailure;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.runtime.TopicIds;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits with the exactly-once guarantee: outputs, changelogs and offsets form one transaction of the official
+ * producer.
+ *
+ * <p>If the response to a commit is lost, a new producer with the same transactional id completes the open transaction.
+ * The offsets of the group then show whether it was committed or aborted.
+ *
+ * <p>A transaction begins with its first record. If a member's functions then take longer than its timeout, as when
+ * many windows close at once, the same would happen in each attempt. The member therefore holds its records in memory
+ * from then on, and its transactions last only as long as their commits.
+ *
+ * <p>Owned by a stream thread.
+ */
+final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
+    private static final Logger log = LoggerFactory.getLogger(KafkaTransaction.class);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+    private static final long SLOW_CALL_MS = 500;
+
+    /** The producer's own default of {@code transaction.timeout.ms}. */
+    private static final long PRODUCER_TIMEOUT_MS = 60_000;
+
+    private final KafkaCluster cluster;
+    private final ClientSettings settings;
+    private final String applicationId;
+    private final String transactionalId;
+    private final Owner owner;
+    private final Supplier<Producer<byte[], byte[]>> producerFactory;
+    private final Supplier<ConsumerGroupMetadata> member;
+    private final SentRecords sent;
+    private final long timeoutMs;
+    private final TopicIds topicIds;
+    private final ExecutorService offsetSender;
+    private final Map<TopicPartition, Long> offsets = new HashMap<>();
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
+    private @Nullable Producer<byte[], byte[]> producer;
+    private boolean hasBegun;
+
+    /** The time at which the application's functions have used up the open transaction, by {@link System#nanoTime}. */
+    private long timeoutNs;
+
+    private boolean isCommitting;
+
+    /** True if the offsets of this commit differ from those of the last one. */
+    private boolean hasNewOffsets;
+
+    /** Describes who commits, which determines what a failed commit means. */
+    enum Owner {
+        /** The only instance of an application. It stops if it is fenced. */
+        STANDALONE,
+        /** A member of a group, which joins again if it is fenced. */
+        MEMBER,
+        /** One of several instances with the same transactional id, which waits for its next election if it is fenced. */
+        ELECTED
+    }
+
+    KafkaTransaction(
+            KafkaCluster cluster, ClientSettings settings, String applicationId, String transactionalId, Owner owner) {
+        this(
+                cluster,
+                settings,
+                applicationId,
+                transactionalId,
+                owner,
+                () -> settings.clients().producer(settings.producer(transactionalId)),
+                () -> new ConsumerGroupMetadata(applicationId));
+    }
+
+    /**
+     * Creates a transaction.
+     *
+     * @param producerFactory creates a producer with the transactional id
+     * @param member returns the current metadata of the group member that commits
+     */
+    KafkaTransaction(
+            KafkaCluster cluster,
+            ClientSettings settings,
+            String applicationId,
+            String transactionalId,
+            Owner owner,
+            Supplier<Producer<byte[], byte[]>> producerFactory,
+            Supplier<ConsumerGroupMetadata> member) {
+        this.sent = new SentRecords(cluster, settings, this);
+        if (cluster.slowTransactionalIds().contains(transactionalId)) {
+            sent.hold();
+        }
+        this.topicIds = new TopicIds(cluster);
+        this.offsetSender = Executors.newSingleThreadExecutor(work -> new Thread(work, transactionalId + "-offsets"));
+        this.timeoutMs = owner == Owner.MEMBER
+                ? settings.transactionTimeoutMs()
+                : settings.transactionTimeoutMs(PRODUCER_TIMEOUT_MS);
+        this.owner = owner;
+        this.producerFactory = producerFactory;
+        this.member = member;
+        this.cluster = cluster;
+        this.settings = settings;
+        this.applicationId = applicationId;
+        this.transactionalId = transactionalId;
+    }
+
+    /** Creates the producer and ends an open transaction of an earlier producer with the same transactional id. */
+    @Override
+    public void open() {
+        Producer<byte[], byte[]> opened = producerFactory.get();
+        producer = opened;
+        hasBegun = false;
+        try {
+            opened.initTransactions();
+        } catch (KafkaException e) {
+            // Another instance may be fencing this id at the same time.
+            if (owner != Owner.STANDALONE && !(e instanceof TimeoutException)) {
+                throw convert(e);
+            }
+            throw KafkaFailure.of(settings, "initializing transactional.id " + transactionalId, e);
+        }
+    }
+
+    @Override
+    public Producer<byte[], byte[]> producer() {
+        Producer<byte[], byte[]> open = producer;
+        if (open == null) {
+            throw new IllegalStateException("Expected transaction " + transactionalId + " to be open, but it is not");
+        }
+        return open;
+    }
+
+    @Override
+    public TopicOutput topic(String topic) {
+        return sent.topic(topic);
+    }
+
+    @Override
+    public boolean writesWithoutCommit() {
+        return false;
+    }
+
+    /** Begins a transaction if none is open. */
+    @Override
+    public void beforeSend() {
+        if (!hasBegun) {
+            try {
+                producer().beginTransaction();
+            } catch (KafkaException e) {
+                throw convert(e);
+            }
+            hasBegun = true;
+            timeoutNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        }
+    }
+
+    @Override
+    public RuntimeException convert(Exception failure) {
+        if (!isCommitting) {
+            holdIfTimedOut();
+        }
+        if (owner != Owner.STANDALONE) {
+            return KafkaFailure.ofMember(settings, transactionalId, failure);
+        }
+        if (hasTimedOut() && KafkaFailure.isFenced(failure)) {
+            // A new producer would fence an instance that has taken over meanwhile.
+            return new LogAccessFailure(
+                    "A transaction of " + transactionalId + " was aborted after it had taken longer than"
+                            + " transaction.timeout.ms (" + timeoutMs + " ms). Increase"
+                            + " producer.transaction.timeout.ms, or use exchange=topic, which continues in this case",
+                    failure);
+        }
+        return KafkaFailure.ofWrite(settings, transactionalId, failure);
+    }
+
+    private boolean hasTimedOut() {
+        return hasBegun && System.nanoTime() - timeoutNs > 0;
+    }
+
+    private void holdIfTimedOut() {
+        if (owner != Owner.STANDALONE
+                && hasTimedOut()
+                && cluster.slowTransactionalIds().add(transactionalId)) {
+            log.warn(
+                    "Processing has taken longer than transaction.timeout.ms ({} ms). From now on, {} keeps its"
+                            + " records in memory until it commits. Increase the timeout to avoid this",
+                    timeoutMs,
+                    transactionalId);
+        }
+    }
+
+    @Override
+    public void offsets(Map<TopicPartition, Long> nextOffsets) {
+        offsets.putAll(nextOffsets);
+        hasNewOffsets |= !nextOffsets.isEmpty();
+    }
+
+    @Override
+    public void unchangedOffsets(Map<TopicPartition, Long> same) {
+        offsets.putAll(same);
+    }
+
+    @Override
+    public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+        metadata.putAll(ofOffsets);
+    }
+
+    /**
+     * Counts only held records, because the producer sends on its own and limits its buffer by {@code buffer.memory}.
+     */
+    @Override
+    public long bufferedBytes() {
+        return sent.heldBytes();
+    }
+
+    @Override
+    public Map<TopicPartition, Long> commit() {
+        if (offsets.isEmpty() && !hasBegun && sent.heldBytes() == 0) {
+            return Map.of();
+        }
+        holdIfTimedOut();
+        isCommitting = true;
+        try {
+            sent.sendHeld();
+            sent.handleFailures();
+            beforeSend();
+            Producer<byte[], byte[]> open = producer();
+            if (offsets.isEmpty()) {
+                // The producer can send EndTxn ahead of the last records (docs/compatibility.md). That cannot happen
+                // after a call that has waited for its sender thread, such as this one or the one below.
+                open.flush();
+            } else {
+                sendOffsets(open);
+            }
+            open.commitTransaction();
+        } catch (KafkaException e) {
+            sent.handleRefusals();
+            resolveLostResponse(e);
+        }
+        hasBegun = false;
+        Map<TopicPartition, Long> ends = sent.ends();
+        clear();
+        return ends;
+    }
+
+    /**
+     * The producer of kafka-clients 4.4 repeats the request with the old id of a topic that has been created again,
+     * until {@code max.block.ms} has passed. The call therefore runs on another thread. If it is slow, this one checks
+     * the ids of the topics.
+     */
+    private void sendOffsets(Producer<byte[], byte[]> open) {
+        offsets.keySet().forEach(partition -> topicIds.remember(partition.topic()));
+        var next = KafkaOffsets.of(offsets, metadata);
+        ConsumerGroupMetadata group = member.get();
+        Future<?> call = offsetSender.submit(() -> open.sendOffsetsToTransaction(next, group));
+        while (!hasEnded(call)) {
+            for (String topic : topicIds.topics()) {
+                if (topicIds.isCreatedAgain(topic)) {
+                    // An abort would wait behind the request.
+                    open.close(Duration.ZERO);
+                    throw KafkaFailure.createdAgain(topic);
+                }
+            }
+        }
+    }
+
+    private static boolean hasEnded(Future<?> call) {
+        try {
+            call.get(SLOW_CALL_MS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (java.util.concurrent.TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+
+    private void clear() {
+        sent.clear();
+        offsets.clear();
+        metadata.clear();
+        hasNewOffsets = false;
+        isCommitting = false;
+    }
+
+    /**
+     * Determines whether a commit has succeeded although its response was lost. Returns if it has, and throws an
+     * exception otherwise.
+     *
+     * <p>A commit with unchanged offsets cannot be identified by them, so it is treated as failed. No record is
+     * processed twice in this case, and the changelogs show whether the other writes took place.
+     */
+    private void resolveLostResponse(KafkaException failure) {
+        RuntimeException meaning = convert(failure);
+        if (!(meaning instanceof CommitFailure)) {
+            throw meaning;
+        }
+        // Closing with a timeout would wait for the response.
+        producer().close(Duration.ZERO);
+        // A new producer would fence an instance that has taken over, whose commits this one has not seen.
+        if (!hasNewOffsets || owner == Owner.ELECTED) {
+            throw meaning;
+        }
+        log.warn("{}. Checking whether the commit succeeded", meaning.getMessage());
+        open();
+        CommitOutcome outcome = CommitOutcome.of(offsets, cluster.committedOffsets(applicationId, offsets.keySet()));
+        log.warn("The result of the interrupted commit of {} is {}", transactionalId, outcome);
+        if (outcome == CommitOutcome.ABORTED) {
+            throw meaning;
+        }
+    }
+
+    @Override
+    public void abort() {
+        Producer<byte[], byte[]> open = producer;
+        if (open != null && hasBegun) {
+            try {
+                open.abortTransaction();
+            } catch (KafkaException | IllegalStateException e) {
+                log.info(
+                        "The transaction of {} could not be aborted ({}). The next producer with this id aborts it",
+                        transactionalId,
+                        e.getMessage());
+            }
+        }
+        hasBegun = false;
+        clear();
+    }
+
+    @Override
+    public void close() {
+        Producer<byte[], byte[]> open = producer;
+        producer = null;
+        offsetSender.shutdownNow();
+        if (open != null) {
+            open.close(CLOSE_TIMEOUT);
+        }
+    }
+}

@@ -1,0 +1,320 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.runtime.CommitFailure;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.task.Outputs.TopicOutput;
+import io.splashdam.streams.engine.task.SinkTarget.RefusalHandler;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the records that a commit has sent: the offset after the last record of each partition, and the first failure.
+ * Owned by a stream thread. The producer's thread calls the callbacks.
+ */
+final class SentRecords {
+    private static final long NONE = -1L;
+    private static final int HELD_RECORD_BYTES = 200;
+
+    private final KafkaCluster cluster;
+    private final ClientSettings settings;
+    private final Sender sender;
+    private final Map<String, Topic> topics = new HashMap<>();
+    private volatile @Nullable Exception failure;
+
+    /** The refusals that have yet to be handled. The stream thread handles them before it sends the next record. */
+    private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
+
+    private record Refusal(
+            Topic topic, ProducerRecord<byte[], byte[]> record, RuntimeException cause, RefusalHandler handler) {}
+
+    /** The records that wait for {@link #sendHeld}. Null if records are sent at once. */
+    private @Nullable Queue<Held> held;
+
+    private long heldBytes;
+
+    private record Held(ProducerRecord<byte[], byte[]> record, Callback callback) {}
+
+    /** Provides the producer of a commit. */
+    interface Sender {
+        /** Returns the producer. */
+        Producer<byte[], byte[]> producer();
+
+        /** Called before each record is sent. */
+        default void beforeSend() {}
+
+        /** Returns true if the other records can be committed after one has been refused. */
+        boolean writesWithoutCommit();
+
+        /** Converts an exception of the producer. */
+        RuntimeException convert(Exception failure);
+    }
+
+    SentRecords(KafkaCluster cluster, ClientSettings settings, Sender sender) {
+        this.cluster = cluster;
+        this.settings = settings;
+        this.sender = sender;
+    }
+
+    /** Implements {@link OutputTransaction#topic}. */
+    TopicOutput topic(String name) {
+        return topics.computeIfAbsent(name, any -> {
+            if (cluster.partitionCount(name) < 0) {
+                throw new StartFailure("The topology writes to topic " + name
+                        + ", which does not exist. Create the topic before you start the application");
+            }
+            return new Topic(name);
+        });
+    }
+
+    /** Keeps all further records in memory until {@link #sendHeld} is called. */
+    void hold() {
+        held = new ArrayDeque<>();
+    }
+
+    /** Returns the approximate size of the held records. It is 0 only if there are none. */
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    void sendHeld() {
+        while (held != null && !held.isEmpty()) {
+            Held next = held.remove();
+            sendNow(next.record, next.callback);
+        }
+        heldBytes = 0;
+    }
+
+    private void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+        if (held == null) {
+            sendNow(record, callback);
+        } else {
+            held.add(new Held(record, callback));
+            heldBytes += HELD_RECORD_BYTES + length(record.key()) + length(record.value());
+        }
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    private void sendNow(ProducerRecord<byte[], byte[]> record, Callback callback) {
+        handleFailures();
+        sender.beforeSend();
+        try {
+            sender.producer().send(record, callback);
+        } catch (KafkaException e) {
+            handleFailures();
+            throw sender.convert(e);
+        }
+    }
+
+    /** Calls {@link #handleRefusals}, and throws an exception if a record has failed in another way. */
+    void handleFailures() {
+        handleRefusals();
+        Exception first = failure;
+        if (first != null) {
+            throw first instanceof LogAccessFailure known ? known : sender.convert(first);
+        }
+    }
+
+    /**
+     * Passes refused records to their handlers. Returns true if there were any, whose dead letters may be on their way.
+     */
+    boolean handleRefusals() {
+        boolean hasHandled = false;
+        for (Refusal refusal = refusals.poll(); refusal != null; refusal = refusals.poll()) {
+            handle(refusal);
+            hasHandled = true;
+        }
+        return hasHandled;
+    }
+
+    private void handle(Refusal refusal) {
+        if (sender.writesWithoutCommit()) {
+            refusal.handler.onRefused(refusal.record, refusal.cause);
+            return;
+        }
+        // The transaction has failed. The producer reports the same cause for the records that it had not sent yet.
+        refusals.clear();
+        LogAccessFailure aborted = new LogAccessFailure(
+                "The production exception handler cannot skip a record for topic " + refusal.topic.name
+                        + ", because its refusal has aborted the transaction (" + refusal.cause.getMessage()
+                        + "). Use at_least_once, or let the application foresee refusals: this requires the permission"
+                        + " DESCRIBE_CONFIGS, and no interceptors, client supplier or compression.type",
+                refusal.cause);
+        failure = aborted;
+        ExpectedRefusals expected = refusal.topic.expected;
+        if (expected != null && expected.describe()) {
+            throw new CommitFailure("the settings of topic " + refusal.topic.name + " have changed", refusal.cause);
+        }
+        refusal.handler.onRefused(refusal.record, refusal.cause);
+        throw aborted;
+    }
+
+    /** Returns true if an exception is caused by its record, and not by the cluster, the producer or other records. */
+    private static boolean isRefusal(Exception exception) {
+        return exception instanceof RecordTooLargeException
+                || exception instanceof RecordBatchTooLargeException
+                || exception instanceof InvalidTimestampException
+                || exception instanceof InvalidRecordException;
+    }
+
+    /**
+     * Returns the offset after the last record of each partition that was named when a record was sent. Must be called
+     * when all records have been acknowledged.
+     */
+    Map<TopicPartition, Long> ends() {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        topics.values().forEach(topic -> {
+            for (int i = 0; i < topic.ends.length; i++) {
+                if (topic.ends[i].next != NONE) {
+                    ends.put(new TopicPartition(topic.name, i), topic.ends[i].next);
+                }
+            }
+        });
+        return ends;
+    }
+
+    void clear() {
+        if (held != null) {
+            held.clear();
+            heldBytes = 0;
+        }
+        failure = null;
+        refusals.clear();
+        topics.values().forEach(topic -> {
+            for (PartitionEnd end : topic.ends) {
+                end.next = NONE;
+            }
+        });
+    }
+
+    /** Receives the acknowledgements of one partition. */
+    private final class PartitionEnd implements Callback {
+        private volatile long next = NONE;
+
+        @Override
+        public void onCompletion(@Nullable RecordMetadata metadata, @Nullable Exception exception) {
+            if (exception != null) {
+                failure = failure == null ? exception : failure;
+            } else if (metadata != null && metadata.hasOffset()) {
+                next = metadata.offset() + 1;
+            }
+        }
+    }
+
+    private final class Topic implements TopicOutput {
+        private final String name;
+        private final boolean isIntercepted = settings.isProducerIntercepted();
+        private final PartitionEnd ofAnyPartition = new PartitionEnd();
+        private PartitionEnd[] ends = {};
+        private @Nullable ExpectedRefusals expected;
+
+        Topic(String name) {
+            this.name = name;
+        }
+
+        /** Returns what the producer knows, which looks for new partitions every {@code metadata.max.age.ms}. */
+        @Override
+        public int partitionCount() {
+            try {
+                return sender.producer().partitionsFor(name).size();
+            } catch (KafkaException e) {
+                throw sender.convert(e);
+            }
+        }
+
+        @Override
+        public @Nullable RuntimeException refusal(Row serialized) {
+            if (isIntercepted) {
+                // The application's code may change the record.
+                return null;
+            }
+            if (expected == null) {
+                expected = new ExpectedRefusals(cluster, settings, name, InstantSource.system());
+            }
+            return expected.of(serialized);
+        }
+
+        @Override
+        public void append(
+                int partition,
+                long timestampMs,
+                byte[] key,
+                int keyAt,
+                int keyLength,
+                byte[] value,
+                int valueAt,
+                int valueLength,
+                List<Header> headers) {
+            byte[] keyCopy = copy(key, keyAt, keyLength);
+            send(record(partition, timestampMs, keyCopy, copy(value, valueAt, valueLength), headers), end(partition));
+        }
+
+        @Override
+        public void append(int partition, Row row, RefusalHandler handler) {
+            ProducerRecord<byte[], byte[]> record = record(
+                    partition,
+                    row.timestampMs(),
+                    row.key().copyOfBytes(),
+                    row.value().copyOfBytes(),
+                    row.headers());
+            PartitionEnd end = end(partition);
+            send(record, (metadata, exception) -> {
+                if (exception instanceof KafkaException cause && isRefusal(cause)) {
+                    refusals.add(new Refusal(this, record, cause, handler));
+                } else {
+                    end.onCompletion(metadata, exception);
+                }
+            });
+        }
+
+        private ProducerRecord<byte[], byte[]> record(
+                int partition, long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+            Integer chosen = partition == ANY_PARTITION ? null : partition;
+            return new ProducerRecord<>(name, chosen, timestampMs, key, value, headers.isEmpty() ? null : headers);
+        }
+
+        @Override
+        public boolean hasProducer() {
+            return true;
+        }
+
+        private PartitionEnd end(int partition) {
+            if (partition == ANY_PARTITION) {
+                return ofAnyPartition;
+            }
+            if (partition >= ends.length) {
+                PartitionEnd[] before = ends;
+                ends = new PartitionEnd[partition + 1];
+                Arrays.setAll(ends, i -> i < before.length ? before[i] : new PartitionEnd());
+            }
+            return ends[partition];
+        }
+
+        private static byte @Nullable [] copy(byte[] bytes, int at, int length) {
+            return length < 0 ? null : Arrays.copyOfRange(bytes, at, at + length);
+        }
+    }
+}

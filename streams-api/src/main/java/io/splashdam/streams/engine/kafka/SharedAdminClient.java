@@ -1,0 +1,217 @@
+package io.splashdam.streams.engine.kafka;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends requests through one Admin client, which is opened at the first request and shared by all users. Thread-safe.
+ * The lock protects the client and the number of its users.
+ */
+final class SharedAdminClient {
+    private static final Logger log = LoggerFactory.getLogger(SharedAdminClient.class);
+    private static final long BACKOFF_NS = 20_000_000;
+
+    private final ClientSettings settings;
+
+    /** The requests of other threads fail when their client is discarded, and have to be repeated. */
+    private final Set<Admin> discarded = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private @Nullable Admin open;
+    private int users;
+
+    SharedAdminClient(ClientSettings settings) {
+        this.settings = settings;
+    }
+
+    private synchronized Admin client() {
+        Admin client = open;
+        if (client == null) {
+            try {
+                client = settings.clients().admin(settings.admin());
+            } catch (KafkaException e) {
+                throw new LogAccessFailure(
+                        "Kafka at " + settings.bootstrap() + " cannot be used: "
+                                + rootOf(e).getMessage(),
+                        e);
+            }
+            open = client;
+        }
+        return client;
+    }
+
+    private static Throwable rootOf(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure : rootOf(cause);
+    }
+
+    /**
+     * Sends an idempotent request and waits for its result.
+     *
+     * <p>Kafka's client can keep a request for a broker that has left the cluster until the request expires. A request that
+     * takes too long is therefore repeated with a new client, which looks up leaders and coordinators again.
+     *
+     * @param what describes the request in error messages
+     * @throws LogAccessFailure if the cluster rejects the request or does not respond in time
+     */
+    <T> T call(String what, Function<Admin, KafkaFuture<T>> call) {
+        long sinceMs = InstantSource.system().millis();
+        for (long waitMs = settings.adminRequestTimeoutMs(); ; waitMs *= 2) {
+            Admin client = client();
+            long leftMs =
+                    sinceMs + settings.timeoutMs() - InstantSource.system().millis();
+            try {
+                return call.apply(client).get(Math.min(waitMs, leftMs), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                discard(client);
+            } catch (ExecutionException e) {
+                if (!discarded.contains(client)) {
+                    throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new LogAccessFailure("Interrupted while waiting for Kafka (" + what + ")", e);
+            }
+            backOff(sinceMs, what);
+        }
+    }
+
+    private synchronized void discard(Admin client) {
+        if (client.equals(open)) {
+            open = null;
+            discarded.add(client);
+            client.close(Duration.ZERO);
+        }
+    }
+
+    /** Like {@link #call}, but returns null if the cluster rejects the request with the expected error. */
+    <T> @Nullable T callOrNull(String what, Function<Admin, KafkaFuture<T>> call, Class<? extends Throwable> expected) {
+        try {
+            return call(what, call);
+        } catch (LogAccessFailure e) {
+            if (expected.isInstance(e.getCause())) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Like {@link #call}, but repeats the request if it has reached a broker that does not know a new topic yet. */
+    <T> T callForTopics(Set<String> topics, String what, Function<Admin, KafkaFuture<T>> call) {
+        long sinceMs = InstantSource.system().millis();
+        while (true) {
+            try {
+                return call(what, call);
+            } catch (LogAccessFailure e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)
+                        || !topics.stream().allMatch(this::isKnownToController)) {
+                    throw e;
+                }
+            }
+            backOff(sinceMs, what);
+        }
+    }
+
+    /** Brokers describe topics from their own metadata, but the controller validates a creation. */
+    private boolean isKnownToController(String topic) {
+        List<NewTopic> wanted = List.of(new NewTopic(topic, 1, (short) 1));
+        try {
+            call(
+                    "looking for topic " + topic,
+                    client -> client.createTopics(wanted, new CreateTopicsOptions().validateOnly(true))
+                            .all());
+            return false;
+        } catch (LogAccessFailure e) {
+            if (LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            return e.getCause() instanceof TopicExistsException;
+        }
+    }
+
+    /** Pauses before the next attempt, or fails if the first one was more than {@code cluster.timeout.ms} ago. */
+    void backOff(long sinceMs, String what) {
+        if (InstantSource.system().millis() - sinceMs >= settings.timeoutMs()) {
+            throw KafkaFailure.timeout(settings, what, null);
+        }
+        LockSupport.parkNanos(this, BACKOFF_NS);
+    }
+
+    /** Returns one offset for each partition. */
+    Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
+        partitions.forEach(partition -> wanted.put(KafkaOffsets.toKafka(partition), which));
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        callForTopics(
+                        partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
+                        "reading the offsets of " + partitions,
+                        client -> client.listOffsets(wanted, new ListOffsetsOptions(isolation))
+                                .all())
+                .forEach((partition, found) -> offsets.put(KafkaOffsets.fromKafka(partition), found.offset()));
+        return offsets;
+    }
+
+    /** Sends a request without waiting for its result. A failure is only logged. */
+    void callAsync(String what, Function<Admin, KafkaFuture<?>> call) {
+        call.apply(client()).whenComplete((done, failure) -> {
+            if (failure != null) {
+                log.info("Kafka at {}: {} failed: {}", settings.bootstrap(), what, failure.getMessage());
+            }
+        });
+    }
+
+    /** Sends a request once, and waits for a limited time. A failure is only logged. */
+    void tryCall(String what, Duration timeout, Function<Admin, KafkaFuture<?>> call) {
+        try {
+            call.apply(client()).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            log.info("Kafka at {}: {} failed: {}", settings.bootstrap(), what, e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Registers a user, which must call {@link #close} later. */
+    synchronized void retain() {
+        users++;
+    }
+
+    /** Closes the client if there are no other users. */
+    synchronized void close() {
+        users = Math.max(0, users - 1);
+        if (users > 0) {
+            return;
+        }
+        Admin client = open;
+        open = null;
+        if (client != null) {
+            client.close(Duration.ZERO);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the keys or the values of a {@link RecordBatch}. Each is a slice of bytes, or null.
+ *
+ * <p>Owned by one thread. All slices of a batch lie in one array, which it either owns ({@link #addBytes}) or
+ * {@linkplain RecordBatch#borrow borrows}.
+ */
+public final class Column {
+    private static final int NULL = -1;
+
+    private final RecordBatch batch;
+    private int[] at = {};
+    private int[] length = {};
+    private int count;
+
+    Column(RecordBatch batch) {
+        this.batch = batch;
+    }
+
+    void clear() {
+        count = 0;
+    }
+
+    /** Adds a row that is null. */
+    public void addNull() {
+        addSlice(0, NULL);
+    }
+
+    /** Adds a slice of the borrowed bytes. */
+    public void addSlice(int sliceAt, int sliceLength) {
+        if (count == length.length) {
+            at = Arrays.copyOf(at, 2 * count + 1);
+            length = Arrays.copyOf(length, 2 * count + 1);
+        }
+        at[count] = sliceAt;
+        length[count++] = sliceLength;
+    }
+
+    /** Adds a row and copies its bytes into the batch's own array. The row is null if the length is negative. */
+    public void addBytes(byte[] from, int fromAt, int fromLength) {
+        ByteSink own = batch.own();
+        addSlice(own.size(), fromLength);
+        if (fromLength > 0) {
+            own.write(from, fromAt, fromLength);
+        }
+    }
+
+    /** Adds a copy of the bytes of a field. */
+    void add(Field serialized) {
+        addBytes(serialized.bytes(), serialized.at(), serialized.length());
+    }
+
+    /** Replaces the slices by those of another column, whose bytes have been moved by {@code shift}. */
+    void copyFrom(Column from, int shift) {
+        count = from.count;
+        if (at.length < count) {
+            at = new int[count];
+            length = new int[count];
+        }
+        System.arraycopy(from.length, 0, length, 0, count);
+        for (int row = 0; row < count; row++) {
+            at[row] = length[row] > 0 ? from.at[row] + shift : 0;
+        }
+    }
+
+    /** Returns the position of the first byte of all slices, or the largest number if they have none. */
+    int start() {
+        int start = Integer.MAX_VALUE;
+        for (int row = 0; row < count; row++) {
+            start = length[row] > 0 ? Math.min(start, at[row]) : start;
+        }
+        return start;
+    }
+
+    /** Returns the position after the last byte of all slices, or 0 if they have none. */
+    int end() {
+        int end = 0;
+        for (int row = 0; row < count; row++) {
+            end = length[row] > 0 ? Math.max(end, at[row] + length[row]) : end;
+        }
+        return end;
+    }
+
+    /** Makes a reusable field refer to a row. */
+    public Field wrap(int row, Codec<?> codec, Field reusable) {
+        return reusable.wrap(bytes(), at[row], length[row], codec);
+    }
+
+    /** Returns true if the row is null. */
+    public boolean isNull(int row) {
+        return length[row] < 0;
+    }
+
+    /** Returns the array in which the slices lie. */
+    public byte[] bytes() {
+        return batch.bytes();
+    }
+
+    /** Returns the position of a row's slice in {@link #bytes}. */
+    public int at(int row) {
+        return at[row];
+    }
+
+    /** Returns the length of a row's slice in bytes. Negative if the row is null. */
+    public int length(int row) {
+        return length[row];
+    }
+
+    /** Returns a copy of a row's bytes, or null if the row is null. */
+    public byte @Nullable [] copyOfBytes(int row) {
+        return isNull(row) ? null : Arrays.copyOfRange(bytes(), at[row], at[row] + length[row]);
+    }
+
+    /** Loads the entries of a store whose keys are the rows from {@code from} to {@code to} (exclusive). */
+    void readAhead(KeyValueStore store, int from, int to) {
+        store.readAhead(bytes(), at, length, from, to);
+    }
+}

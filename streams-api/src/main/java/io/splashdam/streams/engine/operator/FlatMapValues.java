@@ -1,0 +1,40 @@
+package io.splashdam.streams.engine.operator;
+
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Maps each record to any number of records with the same key.  */
+public final class FlatMapValues implements StatelessOperator {
+    private final Output output;
+    private final BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper;
+    private final boolean needsKeys;
+
+    private FlatMapValues(
+            Output output,
+            BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper,
+            boolean needsKeys) {
+        this.output = output;
+        this.mapper = mapper;
+        this.needsKeys = needsKeys;
+    }
+
+    /**
+     * Returns a factory for an operator that calls {@code mapper} with the key and value of each record. The mapper
+     * returns values.
+     *
+     * @param needsKeys false if the mapper does not use the key; it then gets null, and keys are not deserialized
+     */
+    public static OperatorFactory of(
+            BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper,
+            boolean needsKeys) {
+        return context -> new FlatMapValues(context.output(), mapper, needsKeys);
+    }
+
+    @Override
+    public void process(Row in) {
+        for (Object value :
+                mapper.apply(needsKeys ? in.key().get() : null, in.value().get())) {
+            output.forward(in.withValue(value));
+        }
+    }
+}

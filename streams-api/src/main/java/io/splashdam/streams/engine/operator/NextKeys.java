@@ -1,0 +1,29 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
+
+/**
+ * The serialized keys of the records that an operator is likely to receive next: the rows of a batch from {@code from}
+ * to {@code to} (exclusive). See {@link Operator#readAhead}.
+ *
+ * @param hasTimestamps false if a timestamp extractor replaces the timestamps of the batch
+ */
+public record NextKeys(RecordBatch batch, int from, int to, Codec<?> codec, boolean hasTimestamps) {
+
+    /**
+     * Returns true if the keys are those of a store whose keys {@code storeCodec} writes. A store of the application is
+     * never read ahead, because it would notice.
+     */
+    public boolean areKeysOf(KeyValueStore store, Codec<?> storeCodec) {
+        return storeCodec.equals(codec) && store.external() == null;
+    }
+
+    /** Loads the entries of these keys with one lookup, if they {@linkplain #areKeysOf are keys of} the store. */
+    public void load(KeyValueStore store, Codec<?> storeCodec) {
+        if (areKeysOf(store, storeCodec) && store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE) {
+            batch.keys().readAhead(store, from, to);
+        }
+    }
+}

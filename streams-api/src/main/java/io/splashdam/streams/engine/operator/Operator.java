@@ -1,0 +1,41 @@
+package io.splashdam.streams.engine.operator;
+
+/** Processes the records of one node of a topology. Owned by the task's thread. */
+public interface Operator {
+    /** Processes a record, and forwards each result as soon as it exists. */
+    void process(Row in);
+
+    /**
+     * Announces keys that are likely to come next, so that their entries can be loaded together. This is only a hint:
+     * it must not change a result or call a function of the application. Operators that keep the key pass it on.
+     */
+    default void readAhead(NextKeys keys) {}
+
+    /** Forwards the results that were held back until the commit. Called at the beginning of each commit. */
+    default void flush() {}
+
+    /**
+     * Advances event time to the watermark: no records before it are expected any more. The value grows with each call.
+     * Called only in tasks {@linkplain TaskProgress#usesWatermarks that use watermarks}, and for upstream operators
+     * first.
+     *
+     * @return true if records were forwarded
+     */
+    default boolean onWatermark(long watermarkMs) {
+        return false;
+    }
+
+    /**
+     * Closes all windows that hold records and forwards everything that waits for time to advance. Called when the
+     * input has ended and everything has been committed, once for each operator, upstream operators first. Windows that
+     * were closed here stay closed after a restart.
+     *
+     * @return true if anything has changed
+     */
+    default boolean endInput() {
+        return false;
+    }
+
+    /** Releases all resources. Called once, when the task is closed. */
+    default void close() {}
+}

@@ -1,0 +1,114 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.StreamsMetrics;
+import java.io.File;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Gives an operator access to its task. Each operator gets its context when the task is built. */
+public interface OperatorContext {
+    /** Returns the name of the operator's node in the topology. */
+    String name();
+
+    /** Returns the id of the application, which is also the id of its consumer group. */
+    String applicationId();
+
+    /** Returns the settings of the application as they were given. */
+    Map<String, Object> appConfigs();
+
+    /** Returns the directory of the task, which need not exist. */
+    File stateDir();
+
+    /** Returns the metrics of the application. */
+    StreamsMetrics metrics();
+
+    /** Returns the task id in Kafka Streams' form, for example {@code 0_1}. */
+    String taskId();
+
+    /** Returns the partition that the task processes. */
+    int partition();
+
+    /** Returns the output to the downstream operators. */
+    Output output();
+
+    /** Returns a store that is connected to the node. */
+    KeyValueStore store(String name);
+
+    /** Gives all records of a store's changelog a header. Must be called while the task is built. */
+    void setChangelogHeader(String store, Header header);
+
+    /**
+     * Returns the global store of this name, or null if there is none. Every node may read global stores without being
+     * connected to them.
+     */
+    @Nullable
+    SharedStore sharedStore(String name);
+
+    /** Returns an object that the operators of one task share. The first call with a name creates the object. */
+    <T> T shared(String name, Supplier<T> factory);
+
+    /** Returns the codec of a store's keys. */
+    Codec<?> storeKeyCodec(String name);
+
+    /** Returns the codec of a store's values. */
+    Codec<?> storeValueCodec(String name);
+
+    /** Returns the window size of a window store in milliseconds. */
+    long storeWindowSizeMs(String name);
+
+    /** Returns the task's stream time and the position of the current record. */
+    TaskProgress progress();
+
+    /** Returns the action that counts a record which this operator has dropped. */
+    default Runnable dropCounter() {
+        return progress().dropCounter(name());
+    }
+
+    /** Returns the scheduled punctuations of the task. */
+    Punctuations punctuations();
+
+    /** Returns the thread that runs the task. */
+    TaskThread thread();
+
+    /**
+     * Returns the handler for exceptions that the user's code throws while it processes a record other than the current
+     * one. Null if such an exception stops the application.
+     */
+    @Nullable
+    OperatorFailureHandler failureHandler();
+
+    /**
+     * Returns true if a table forwards only the last value of each key per commit, and false if it forwards every
+     * update.
+     */
+    boolean isCaching();
+
+    /**
+     * Declares that the operator writes a table. This determines the positions that queries report for stores.
+     *
+     * @param isHeldUntilCommit true if it forwards the changes only when a commit begins
+     */
+    void declareTable(String store, boolean isHeldUntilCommit);
+
+    /**
+     * Returns the codec for keys in a store. It uses {@code chosen}, or the application's default serde if that is null.
+     *
+     * @throws RuntimeException if there is neither; the message says which setting to use
+     */
+    Codec<?> keyCodec(String store, @Nullable Serde<?> chosen);
+
+    /** Returns the codec for values in a store, like {@link #keyCodec}. */
+    Codec<?> valueCodec(String store, @Nullable Serde<?> chosen);
+
+    /** Returns the application's default serde for keys. Throws an exception if it has none. */
+    Serde<?> defaultKeySerde();
+
+    /** Returns the application's default serde for values. Throws an exception if it has none. */
+    Serde<?> defaultValueSerde();
+}

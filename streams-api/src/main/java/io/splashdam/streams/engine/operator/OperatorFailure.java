@@ -1,0 +1,32 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Thrown when an operator fails, in most cases because the user's code in it threw an exception. */
+public final class OperatorFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String operator;
+    private final @Nullable String record;
+
+    /** Creates a failure of the named operator. {@code origin} is null if no single input record has caused it. */
+    public OperatorFailure(String operator, @Nullable Origin origin, Exception cause) {
+        super("operator " + operator + ": " + cause, cause);
+        this.operator = operator;
+        TopicPartition read = origin == null ? null : origin.read();
+        this.record = origin == null || read == null
+                ? null
+                : "Topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset();
+    }
+
+    /** Describes the position of the input record in the log. Null if it is unknown. */
+    public @Nullable String record() {
+        return record;
+    }
+
+    /** Returns the name of the operator's node. */
+    public String operator() {
+        return operator;
+    }
+}

@@ -1,0 +1,126 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies the record with which a row has entered its task. All rows that are derived from a record share one
+ * instance.
+ *
+ * <p>Owned by the task's thread. It is valid until the receiving operator returns, unless it is {@linkplain #copy
+ * copied}.
+ */
+// A partition is always passed as the same instance.
+@SuppressWarnings("ReferenceEquality")
+public final class Origin {
+    /** The offset of a record that has come through a repartitioning in memory. */
+    public static final long NO_OFFSET = -1;
+
+    private final @Nullable Field key;
+    private final @Nullable Field value;
+    private final String number;
+    private TopicPartition partition;
+    private @Nullable TopicPartition read;
+    private long readOffset;
+
+    private Origin(Origin position, @Nullable Field key, @Nullable Field value, String number) {
+        this(position.partition, key, value, number);
+        this.read = position.read;
+        this.readOffset = position.readOffset;
+    }
+
+    private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, String number) {
+        this.partition = partition;
+        this.key = key;
+        this.value = value;
+        this.number = number;
+    }
+
+    /** Returns the origin of a row that an operator has held. {@code offset} may be {@link #NO_OFFSET}. */
+    public static Origin at(TopicPartition partition, long offset) {
+        return new Origin(partition, null, null, "").moveTo(partition, offset < 0 ? null : partition, offset);
+    }
+
+    /** Returns the origin of a row that no input record has caused. */
+    public static Origin unknown() {
+        return at(new TopicPartition("", -1), NO_OFFSET);
+    }
+
+    /** Reuses this instance for the next record; see {@link #partition} and {@link #read}. */
+    public Origin moveTo(TopicPartition ofTask, @Nullable TopicPartition readFrom, long offset) {
+        if (partition != ofTask) {
+            partition = ofTask;
+        }
+        if (read != readFrom) {
+            read = readFrom;
+        }
+        readOffset = offset;
+        return this;
+    }
+
+    /** Returns the partition that the task reads, with the name that its topic has in the log. */
+    public TopicPartition partition() {
+        return partition;
+    }
+
+    /** Returns the name that the topic has in the log. */
+    public String topic() {
+        return partition.topic();
+    }
+
+    /** Returns the offset in {@link #partition}, or {@link #NO_OFFSET}. */
+    public long offset() {
+        return partition == read ? readOffset : NO_OFFSET;
+    }
+
+    /**
+     * Returns the partition of the log from which the record was read, or the one from which it was derived before a
+     * repartitioning in memory. Null if that is unknown.
+     */
+    public @Nullable TopicPartition read() {
+        return read;
+    }
+
+    /** Returns the offset in {@link #read}. */
+    public long readOffset() {
+        return readOffset;
+    }
+
+    /**
+     * Returns the number of an intermediate record among those with this offset, or an empty string for the record
+     * itself; see {@link DerivedRecordNumbers}.
+     */
+    public String number() {
+        return number;
+    }
+
+    /** Returns true if the record is known. Operators that hold rows keep only their positions. */
+    public boolean hasRecord() {
+        return key != null;
+    }
+
+    /** Returns a copy of the key's bytes, or null if there are none. */
+    public byte @Nullable [] rawKey() {
+        return key == null ? null : key.copyOfBytes();
+    }
+
+    /** Returns a copy of the value's bytes, or null if there are none. */
+    public byte @Nullable [] rawValue() {
+        return value == null ? null : value.copyOfBytes();
+    }
+
+    /** Returns the origin of the rows that are derived from an intermediate record with this number. */
+    public Origin withNumber(String derived) {
+        return new Origin(this, key, value, derived);
+    }
+
+    /** Returns the same position with a record. */
+    public Origin withRecord(Field readKey, Field readValue) {
+        return new Origin(this, readKey, readValue, number);
+    }
+
+    /** Returns an equal origin that stays valid after the operator has returned. */
+    public Origin copy() {
+        return new Origin(this, key == null ? null : key.copy(), value == null ? null : value.copy(), number);
+    }
+}

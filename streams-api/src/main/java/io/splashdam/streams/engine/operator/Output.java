@@ -1,0 +1,151 @@
+package io.splashdam.streams.engine.operator;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards a record to the children of a node, depth first and in the order in which they were added.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class Output {
+    /** Stands for all children in the place of an index. */
+    public static final int ALL_CHILDREN = Integer.MIN_VALUE;
+
+    private Child[] children = {};
+    private @Nullable OperatorFailureHandler failureHandler;
+    private @Nullable String excludedName;
+    private int excludedChild = -1;
+    private @Nullable Interceptor interceptor;
+
+    /** @param isGuarded true if the {@link #failureHandler} handles the operator's exceptions */
+    private record Child(String name, Operator operator, boolean isGuarded) {}
+
+    /** Receives the records of an output instead of its children, and passes them on with {@link #deliver}. */
+    @FunctionalInterface
+    public interface Interceptor {
+        /** Receives a record for one child, or for {@link Output#ALL_CHILDREN}. */
+        void intercept(Row row, int child);
+    }
+
+    /**
+     * Creates an output without children.
+     *
+     * @param failureHandler handles the exceptions of operators; null if such an exception stops the application
+     */
+    public Output(@Nullable OperatorFailureHandler failureHandler) {
+        this.failureHandler = failureHandler;
+    }
+
+    /**
+     * Adds a child.
+     *
+     * @param isGuarded true if the operator runs the user's code, whose exceptions go to the failure handler
+     */
+    public void add(String name, Operator operator, boolean isGuarded) {
+        if (name.equals(excludedName)) {
+            excludedChild = children.length;
+        }
+        children = Arrays.copyOf(children, children.length + 1);
+        children[children.length - 1] = new Child(name, operator, isGuarded);
+    }
+
+    /**
+     * Excludes a child from {@link #forward(Row)}. It gets only the records of {@link #forwardToExcluded}. Must be
+     * called before the child is added.
+     */
+    public void excludeChild(String child) {
+        excludedName = child;
+    }
+
+    /** Replaces the handler for the exceptions of the children. */
+    public void setFailureHandler(OperatorFailureHandler other) {
+        failureHandler = other;
+    }
+
+    /** Returns the handler for the exceptions of the children. Null if such an exception stops the application. */
+    public @Nullable OperatorFailureHandler failureHandler() {
+        return failureHandler;
+    }
+
+    /** Sets the receiver of everything that is forwarded from now on. */
+    public void setInterceptor(Interceptor receiver) {
+        interceptor = receiver;
+    }
+
+    /** Returns the index of a child for {@link #forward(Row, int)}, or -1 if there is no such child. */
+    public int indexOf(String child) {
+        for (int i = 0; i < children.length; i++) {
+            if (children[i].name.equals(child)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns the names of the children in the order in which they were added. */
+    public List<String> children() {
+        return Stream.of(children).map(Child::name).toList();
+    }
+
+    /** Passes {@link Operator#readAhead} to all children. */
+    public void readAhead(NextKeys keys) {
+        for (Child child : children) {
+            child.operator.readAhead(keys);
+        }
+    }
+
+    /**
+     * Forwards a record to all children.
+     *
+     * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
+     */
+    public void forward(Row row) {
+        if (children.length == 1 && excludedChild < 0 && interceptor == null) {
+            deliver(row, children[0]);
+        } else {
+            forward(row, ALL_CHILDREN);
+        }
+    }
+
+    /** Forwards a record to the child that was excluded with {@link #excludeChild}, and to no other. */
+    public void forwardToExcluded(Row row) {
+        forward(row, excludedChild);
+    }
+
+    /** Forwards a record to the child with an index that {@link #indexOf} has returned. */
+    public void forward(Row row, int child) {
+        if (interceptor == null) {
+            deliver(row, child);
+        } else {
+            interceptor.intercept(row, child);
+        }
+    }
+
+    /** Forwards a record like {@link #forward(Row, int)}, but not to the interceptor. */
+    public void deliver(Row row, int child) {
+        if (child != ALL_CHILDREN) {
+            deliver(row, children[child]);
+            return;
+        }
+        for (int i = 0; i < children.length; i++) {
+            if (i != excludedChild) {
+                deliver(row, children[i]);
+            }
+        }
+    }
+
+    private void deliver(Row row, Child child) {
+        try {
+            child.operator.process(row);
+        } catch (OperatorFailure e) {
+            throw e;
+        } catch (Exception e) {
+            // Functions in Kotlin and Scala may throw checked exceptions.
+
+            OperatorFailureHandler.handle(child.isGuarded ? failureHandler : null, child.name, row, e);
+        }
+    }
+}

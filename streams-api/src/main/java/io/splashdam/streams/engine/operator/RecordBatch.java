@@ -1,0 +1,156 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.state.ByteSink;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds serialized records in columns: those that a source has read, or those that wait in an exchange between tasks.
+ * Operators do not process batches; they receive one {@link Row} at a time.
+ *
+ * <p>Owned by one thread.
+ */
+public final class RecordBatch {
+    /** Sources return batches of about this size. */
+    private static final int FULL_RECORDS = 2048;
+
+    /** The size of a row without its key, value and headers. */
+    private static final int ROW_BYTES = 32;
+
+    private final ByteSink own = new ByteSink(0);
+    private final Column keys = new Column(this);
+    private final Column values = new Column(this);
+    private final List<List<Header>> headers = new ArrayList<>(0);
+    private byte @Nullable [] borrowed;
+    private long[] timestampsMs = {};
+    private int[] origins = {};
+    private long headerBytes;
+    private int count;
+
+    /** Replaces the rows by copies of those of another batch. */
+    public void copyFrom(RecordBatch from) {
+        clear();
+        count = from.count;
+        int end = Math.max(from.keys.end(), from.values.end());
+        int start = Math.min(end, Math.min(from.keys.start(), from.values.start()));
+        own.write(from.bytes(), start, end - start);
+        keys.copyFrom(from.keys, -start);
+        values.copyFrom(from.values, -start);
+        if (origins.length < count) {
+            timestampsMs = new long[count];
+            origins = new int[count];
+        }
+        System.arraycopy(from.timestampsMs, 0, timestampsMs, 0, count);
+        System.arraycopy(from.origins, 0, origins, 0, count);
+        headers.addAll(from.headers);
+        headerBytes = from.headerBytes;
+    }
+
+    /** Sets the array in which the slices of both columns lie. Must be called while the batch has no rows. */
+    public void borrow(byte[] bytes) {
+        borrowed = bytes;
+    }
+
+    byte[] bytes() {
+        return borrowed != null ? borrowed : own.array();
+    }
+
+    ByteSink own() {
+        return own;
+    }
+
+    /** Returns the number of rows. */
+    public int count() {
+        return count;
+    }
+
+    /** Returns true if the batch has so many rows that a source should return it. */
+    public boolean isFull() {
+        return count >= FULL_RECORDS;
+    }
+
+    /** Returns the approximate number of bytes that the rows keep on the heap, without borrowed ones. */
+    public long sizeBytes() {
+        return (long) count * ROW_BYTES + own.size() + headerBytes;
+    }
+
+    /** Returns the keys. */
+    public Column keys() {
+        return keys;
+    }
+
+    /** Returns the values. */
+    public Column values() {
+        return values;
+    }
+
+    /** Returns the timestamp of a row in milliseconds since 1970. */
+    public long timestampMs(int row) {
+        return timestampsMs[row];
+    }
+
+    /** Returns the offset of a row, relative to the base offset of the batch. */
+    public int origin(int row) {
+        return origins[row];
+    }
+
+    /** Returns the headers of a row. Empty if it has none. */
+    public List<Header> headers(int row) {
+        return row < headers.size() ? headers.get(row) : List.of();
+    }
+
+    /** Removes all rows. */
+    public void clear() {
+        borrowed = null;
+        own.clear();
+        keys.clear();
+        values.clear();
+        headers.clear();
+        headerBytes = 0;
+        count = 0;
+    }
+
+    /** Adds a copy of a record whose key and value are bytes or null. */
+    public void add(Row serialized) {
+        keys.add(serialized.key());
+        values.add(serialized.value());
+        endRow(serialized.timestampMs(), 0);
+        setLastHeaders(serialized.headers());
+    }
+
+    /** Adds a copy of a row of another batch. */
+    public void add(RecordBatch from, int row) {
+        keys.addBytes(from.keys.bytes(), from.keys.at(row), from.keys.length(row));
+        values.addBytes(from.values.bytes(), from.values.at(row), from.values.length(row));
+        endRow(from.timestampMs(row), 0);
+        setLastHeaders(from.headers(row));
+    }
+
+    /** Completes a row after its key and value have been added to the columns. */
+    public void endRow(long timestampMs, int origin) {
+        if (count == timestampsMs.length) {
+            timestampsMs = Arrays.copyOf(timestampsMs, 2 * count + 1);
+            origins = Arrays.copyOf(origins, 2 * count + 1);
+        }
+        timestampsMs[count] = timestampMs;
+        origins[count++] = origin;
+    }
+
+    /** Sets the headers of the last completed row. */
+    public void setLastHeaders(List<Header> of) {
+        if (of.isEmpty()) {
+            return;
+        }
+        while (headers.size() < count - 1) {
+            headers.add(List.of());
+        }
+        headers.add(of);
+        for (Header header : of) {
+            byte[] value = header.value();
+            headerBytes += ROW_BYTES + (value == null ? 0 : value.length);
+        }
+    }
+}

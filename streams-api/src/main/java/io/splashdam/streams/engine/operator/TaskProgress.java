@@ -1,0 +1,155 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.streams.engine.time.CombinedWatermark;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the progress of a task: its stream time, the wall clock, and its dropped records.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class TaskProgress {
+    /** The stream time before the first record. */
+    public static final long NONE = -1;
+
+    private final @Nullable CombinedWatermark watermarks;
+    private final Map<String, Long> emittedMs = new TreeMap<>();
+    private final Map<String, long[]> droppedByNode = new HashMap<>();
+    private boolean hasCommitMetadata;
+    private long streamTimeMs = NONE;
+    private long wallClockMs;
+    private boolean isCommitRequested;
+    /** Written only by the thread that runs the task, which may be a worker thread. */
+    private volatile long droppedCount;
+
+    /**
+     * Creates the state of a task that has not processed any records.
+     *
+     * @param watermarks the inputs of the task's watermark; null if time advances with the timestamps of the records
+     */
+    public TaskProgress(@Nullable CombinedWatermark watermarks) {
+        this.watermarks = watermarks;
+    }
+
+    /**
+     * Returns true if event time advances with watermarks ({@link Operator#onWatermark}), and false if it advances with
+     * the timestamps of the records.
+     */
+    public boolean usesWatermarks() {
+        return watermarks != null;
+    }
+
+    /** Returns the inputs from which the task's watermark is computed. */
+    public CombinedWatermark watermarks() {
+        if (watermarks == null) {
+            throw new IllegalStateException("Expected a task that uses watermarks, but it uses stream time");
+        }
+        return watermarks;
+    }
+
+    /**
+     * Returns the highest timestamp of the task's records so far, or the task's watermark, in milliseconds. Returns
+     * {@link #NONE} before the first record.
+     */
+    public long streamTimeMs() {
+        return streamTimeMs;
+    }
+
+    /**
+     * Advances stream time to the timestamp of a record that has entered the task. Has no effect if the task uses
+     * watermarks.
+     */
+    public void advanceStreamTime(long timestampMs) {
+        if (watermarks == null) {
+            streamTimeMs = Math.max(streamTimeMs, timestampMs);
+        }
+    }
+
+    /** Advances stream time to the task's watermark. */
+    public void onWatermark(long watermarkMs) {
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+    }
+
+    /**
+     * Returns the stream time of an operator after it has received a record. The time does not change if the task uses
+     * watermarks.
+     */
+    public long streamTimeAfter(long timeMs, long timestampMs) {
+        return watermarks == null ? Math.max(timeMs, timestampMs) : timeMs;
+    }
+
+    /** Continues from the times in the metadata of a committed offset. The task's commits will have metadata too. */
+    public void resume(long partitionTimeMs, Map<String, Long> committedEmittedMs) {
+        hasCommitMetadata = true;
+        advanceStreamTime(partitionTimeMs);
+        committedEmittedMs.forEach((store, timeMs) -> emittedMs.merge(store, timeMs, Math::max));
+    }
+
+    /** Returns true if {@link #emittedMs} is committed with the offsets of the task. */
+    public boolean hasCommitMetadata() {
+        return hasCommitMetadata;
+    }
+
+    /** Returns the modifiable times up to which aggregations have forwarded final results, by store. */
+    public Map<String, Long> emittedMs() {
+        return emittedMs;
+    }
+
+    /** Returns the wall-clock time, in milliseconds since 1970, at which the task was last updated. */
+    public long wallClockMs() {
+        return wallClockMs;
+    }
+
+    /** Sets the wall-clock time, in milliseconds since 1970. */
+    public void wallClock(long nowMs) {
+        wallClockMs = nowMs;
+    }
+
+    /**
+     * Returns the action that counts a record which a node has dropped: its window was closed, it lacked a key or value
+     * that the operator needs, or an exception handler has skipped it.
+     */
+    public Runnable dropCounter(String node) {
+        long[] ofNode = droppedByNode.computeIfAbsent(node, any -> new long[1]);
+        return () -> {
+            // Only one thread at a time writes the counts, so the increments need not be atomic.
+            ofNode[0]++;
+            droppedCount = droppedCount + 1;
+        };
+    }
+
+    /** Adds the numbers of dropped records to those of their nodes. */
+    public void addDroppedTo(Map<String, Long> byNode) {
+        droppedByNode.forEach((node, count) -> {
+            if (count[0] > 0) {
+                byNode.merge(node, count[0], Long::sum);
+            }
+        });
+    }
+
+    /**
+     * Returns the number of records dropped since the task was created, like Kafka Streams' metric {@code
+     * dropped-records-total}.
+     */
+    public long droppedCount() {
+        return droppedCount;
+    }
+
+    /** Requests that the thread commits soon. */
+    public void requestCommit() {
+        isCommitRequested = true;
+    }
+
+    /** Returns true if an operator has requested a commit since the last one. */
+    public boolean isCommitRequested() {
+        return isCommitRequested;
+    }
+
+    /** Called when a commit has begun. Resets the request. */
+    public void clearCommitRequest() {
+        isCommitRequested = false;
+    }
+}

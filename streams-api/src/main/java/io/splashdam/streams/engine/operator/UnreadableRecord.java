@@ -1,0 +1,25 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.streams.engine.serde.Codec;
+
+/** Thrown when a serde cannot read the bytes of a record. */
+public final class UnreadableRecord extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final Exception failure;
+
+    public UnreadableRecord(Codec<?> serde, int bytes, Exception failure) {
+        super(
+                bytes + " bytes cannot be read by "
+                        + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure
+                        + "; name the serde of the topic with Consumed, or skip such records with"
+                        + " deserialization.exception.handler",
+                failure);
+        this.failure = failure;
+    }
+
+    /** Returns the exception that the serde threw. */
+    public Exception failure() {
+        return failure;
+    }
+}

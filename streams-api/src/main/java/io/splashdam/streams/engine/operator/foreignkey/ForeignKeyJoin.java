@@ -1,0 +1,55 @@
+package io.splashdam.streams.engine.operator.foreignkey;
+
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.join.StreamStreamJoin;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the configuration that all operators of one foreign-key join share. If a serde is null, the application's
+ * default is used.
+ *
+ * @param extractor returns the foreign key for a key and value of the left table; null if there is none
+ * @param isLeft true if rows of the left table without a match are in the result
+ */
+public record ForeignKeyJoin(
+        @Nullable Serde<?> keySerde,
+        @Nullable Serde<?> valueSerde,
+        @Nullable Serde<?> foreignKeySerde,
+        @Nullable Serde<?> foreignValueSerde,
+        String store,
+        String subscriptionTopic,
+        String responseTopic,
+        BiFunction<@Nullable Object, Object, @Nullable Object> extractor,
+        StreamStreamJoin.Joiner joiner,
+        boolean isLeft) {
+
+    Codec<?> leftKeyCodec(OperatorContext context) {
+        return codec(context, keySerde != null ? keySerde : context.defaultKeySerde(), subscriptionTopic + "-pk");
+    }
+
+    Codec<?> leftValueCodec(OperatorContext context) {
+        return codec(context, valueSerde != null ? valueSerde : context.defaultValueSerde(), subscriptionTopic + "-vh");
+    }
+
+    Codec<?> foreignKeyCodec(OperatorContext context) {
+        Serde<?> serde = foreignKeySerde != null ? foreignKeySerde : context.defaultKeySerde();
+        return codec(context, serde, subscriptionTopic + "-fk");
+    }
+
+    Codec<?> foreignValueCodec(OperatorContext context) {
+        return codec(
+                context, foreignValueSerde != null ? foreignValueSerde : context.defaultValueSerde(), responseTopic);
+    }
+
+    /**
+     * Gives a serde the topic name that it has in Kafka Streams. A schema registry needs a name for each type, and its
+     * schema ids are part of stored keys and hashes. The topics with a suffix do not exist.
+     */
+    private static Codec<?> codec(OperatorContext context, Serde<?> serde, String topic) {
+        return Codecs.forStore(serde, context.applicationId() + "-" + topic);
+    }
+}

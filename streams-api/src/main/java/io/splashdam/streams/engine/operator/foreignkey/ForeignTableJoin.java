@@ -1,0 +1,50 @@
+package io.splashdam.streams.engine.operator.foreignkey;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+
+/**
+ * Sends each change of the right table to the partitions of all left rows that refer to the changed row. Owned by the
+ * task's thread.
+ */
+public final class ForeignTableJoin implements Operator {
+    private final Output output;
+    private final Runnable countDropped;
+    private final SubscriptionStore subscriptions;
+    private final Codec<?> keySerde;
+    private final Codec<?> foreignValueSerde;
+    private final ByteSink bytes = new ByteSink(256);
+
+    private ForeignTableJoin(OperatorContext context, ForeignKeyJoin join) {
+        this.output = context.output();
+        this.countDropped = context.dropCounter();
+        this.subscriptions = new SubscriptionStore(context, join);
+        this.keySerde = join.leftKeyCodec(context);
+        this.foreignValueSerde = join.foreignValueCodec(context);
+    }
+
+    /** Returns a factory for the operator. */
+    public static OperatorFactory of(ForeignKeyJoin join) {
+        return context -> new ForeignTableJoin(context, join);
+    }
+
+    @Override
+    public void process(Row in) {
+        if (in.key().isNull() || in.isSuperseded()) {
+            countDropped.run();
+            return;
+        }
+        byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);
+        for (SubscriptionMessage subscription : subscriptions.of(in.key())) {
+            output.forward(in.with(
+                    Field.of(subscription.primaryKey(), keySerde),
+                    Field.of(new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition()))));
+        }
+    }
+}

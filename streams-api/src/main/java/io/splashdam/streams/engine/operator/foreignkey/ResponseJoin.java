@@ -1,0 +1,67 @@
+package io.splashdam.streams.engine.operator.foreignkey;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a row of the left table with the response of the right table. Drops the response if the left row has changed
+ * since its subscription was sent. Owned by the task's thread.
+ */
+public final class ResponseJoin implements Operator {
+    private final Output output;
+    private final Runnable countDropped;
+    private final TableView.Lookup table;
+    private final Codec<?> valueSerde;
+    private final Codec<?> foreignValueSerde;
+    private final ForeignKeyJoin join;
+    private final ByteSink bytes = new ByteSink(256);
+
+    private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
+        this.output = context.output();
+        this.countDropped = context.dropCounter();
+        this.table = table.open(context);
+        this.valueSerde = join.leftValueCodec(context);
+        this.foreignValueSerde = join.foreignValueCodec(context);
+        this.join = join;
+    }
+
+    /** Returns a factory for the operator. {@code table} is the left table. */
+    public static OperatorFactory of(ForeignKeyJoin join, TableView table) {
+        return context -> new ResponseJoin(context, join, table);
+    }
+
+    @Override
+    public void process(Row in) {
+        if (!(in.value().get() instanceof SubscriptionResponse response)) {
+            throw new IllegalStateException("Expected a response, but found none");
+        }
+        Field left = table.findLatest(in.key()).value();
+        if (Objects.equals(SubscriptionSender.hash(left, valueSerde, bytes), response.hash())) {
+            output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
+        } else {
+            countDropped.run();
+        }
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        table.readAhead(keys);
+    }
+
+    private @Nullable Object joined(@Nullable Object key, @Nullable Object left, byte @Nullable [] foreignValue) {
+        if (foreignValue == null) {
+            return join.isLeft() && left != null ? join.joiner().apply(key, left, null) : null;
+        }
+        return join.joiner().apply(key, left, foreignValueSerde.deserialize(foreignValue, 0, foreignValue.length));
+    }
+}

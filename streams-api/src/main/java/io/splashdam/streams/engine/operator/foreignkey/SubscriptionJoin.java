@@ -1,0 +1,66 @@
+package io.splashdam.streams.engine.operator.foreignkey;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+
+/**
+ * Responds to subscriptions with the current values of the right table.  Owned by the
+ * task's thread.
+ */
+public final class SubscriptionJoin implements Operator {
+    private final Output output;
+    private final TableView.Lookup table;
+    private final Codec<?> keySerde;
+    private final Codec<?> foreignValueSerde;
+    private final ByteSink bytes = new ByteSink(256);
+
+    private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
+        this.output = context.output();
+        this.table = table.open(context);
+        this.keySerde = join.leftKeyCodec(context);
+        this.foreignValueSerde = join.foreignValueCodec(context);
+    }
+
+    /** Returns a factory for the operator. {@code table} is the right table. */
+    public static OperatorFactory of(ForeignKeyJoin join, TableView table) {
+        return context -> new SubscriptionJoin(context, join, table);
+    }
+
+    @Override
+    public void process(Row in) {
+        if (!(in.value().get() instanceof SubscriptionMessage subscription)) {
+            return;
+        }
+        TableView.Found found = in.key().isNull() ? TableView.Found.NOTHING : table.findLatest(in.key());
+        boolean isFound = !found.value().isNull();
+        boolean isAnswered = switch (subscription.instruction()) {
+            case DELETE_KEY_NO_PROPAGATE -> false;
+            case DELETE_KEY_AND_PROPAGATE, PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE -> true;
+            case PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE -> isFound;
+        };
+        if (isAnswered) {
+            byte[] value = isFound && !subscription.instruction().isDeletion()
+                    ? found.value().toArray(foreignValueSerde, bytes)
+                    : null;
+            output.forward(new Row(
+                    Field.of(subscription.primaryKey(), keySerde),
+                    Field.of(new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition())),
+                    isFound ? Math.max(in.timestampMs(), found.timestampMs()) : in.timestampMs(),
+                    in.headers(),
+                    in.origin()));
+        }
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        table.readAhead(keys);
+    }
+}

@@ -1,0 +1,186 @@
+package io.splashdam.streams.engine.operator.join;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.BufferedChange;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateCursor;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays the records of a stream before they are joined with a versioned table, so that late changes of the table are
+ * taken into account (KIP-923). A record is joined when stream time has passed its timestamp by {@code graceMs}.
+ * Records are joined in the order of their timestamps and keys. A record that arrives after this delay is joined at
+ * once.
+ *
+ * <pre>
+ *   0:1 time:8 key number:4   ─► {@link BufferedChange}, as in Kafka Streams
+ * </pre>
+ *
+ * <p>Owned by the task's thread. The delayed records are kept in the store, not on the heap.
+ */
+public final class GraceBuffer implements Operator {
+    private static final int NUMBER_BYTES = Integer.BYTES;
+    private static final int KEY_AT = 1 + Long.BYTES;
+
+    private final String name;
+    private final @Nullable OperatorFailureHandler operatorFailureHandler;
+    private final Operator join;
+    private final KeyValueStore store;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final long graceMs;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private boolean isRestored;
+    private long streamTimeMs = TaskProgress.NONE;
+    private int number;
+    /** No delayed record has a timestamp before this one. */
+    private long firstHeldMs;
+
+    private GraceBuffer(OperatorContext context, GraceConfig held, Operator join) {
+        this.name = context.name();
+        this.operatorFailureHandler = context.failureHandler();
+
+        this.join = join;
+        this.store = context.store(held.store());
+        this.keySerde = context.keyCodec(held.store(), held.keySerde());
+        this.valueSerde = context.valueCodec(held.store(), held.valueSerde());
+        this.graceMs = held.graceMs();
+    }
+
+    /**
+     * Describes the store of the delayed records and the length of the delay. If a serde is null, the application's
+     * default is used.
+     */
+    public record GraceConfig(
+            String store,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            long graceMs) {}
+
+    /**
+     * Returns a factory for an operator that delays the records of a join.
+     *
+     * @param join the join, which gets the records after the delay
+     */
+    public static OperatorFactory of(GraceConfig held, OperatorFactory join) {
+        return context -> new GraceBuffer(context, held, join.create(context));
+    }
+
+    @Override
+    public void process(Row in) {
+        restore();
+        if (in.key().isNull() || in.value().isNull() || in.timestampMs() < streamTimeMs - graceMs) {
+            join.process(in);
+        } else {
+            hold(in);
+            release();
+        }
+    }
+
+    @Override
+    public boolean endInput() {
+        restore();
+        if (streamTimeMs == TaskProgress.NONE) {
+            return false;
+        }
+        streamTimeMs += graceMs;
+        return release();
+    }
+
+    private void hold(Row in) {
+        long timeMs = in.timestampMs();
+        streamTimeMs = Math.max(streamTimeMs, timeMs);
+        firstHeldMs = Math.min(firstHeldMs, timeMs);
+        number = (number + 1) & Integer.MAX_VALUE;
+        key.clear();
+        key.writeByte(0);
+        key.writeLong(timeMs);
+        in.key().serialize(keySerde, key);
+        key.writeInt(number);
+        byte[] content = in.value().toArray(valueSerde, value);
+        BufferedChange.Source source = BufferedChange.Source.of(in.origin());
+        value.clear();
+        new BufferedChange(0, timeMs, source, in.headers(), null, null, content).write(value);
+        store.put(store.slot(key.array(), 0, key.size()), value.array(), 0, value.size());
+    }
+
+    /** Joins the records whose delay has ended. Returns false if there are none. */
+    private boolean release() {
+        long dueMs = streamTimeMs - graceMs;
+        if (firstHeldMs > dueMs) {
+            return false;
+        }
+        List<byte[]> released = new ArrayList<>();
+        try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), time(dueMs + 1))) {
+            while (cursor.next()) {
+                released.add(cursor.key());
+                release(cursor.key(), cursor.value());
+            }
+        }
+        released.forEach(store::delete);
+        // More records with exactly this timestamp may arrive.
+        firstHeldMs = dueMs;
+        return !released.isEmpty();
+    }
+
+    /** If the joiner throws an exception, this record is skipped, not the one whose arrival has ended the delay. */
+    private void release(byte[] held, byte[] content) {
+        BufferedChange record = BufferedChange.read(content, store.name());
+        Row row = new Row(
+                Field.of(held, KEY_AT, held.length - KEY_AT - NUMBER_BYTES, keySerde),
+                Field.of(record.value(), valueSerde),
+                record.timestampMs(),
+                record.headers(),
+                record.source().origin());
+        try {
+            join.process(row);
+        } catch (OperatorFailure e) {
+            throw e;
+        } catch (Exception e) {
+            OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
+        }
+    }
+
+    private static byte[] time(long timeMs) {
+        return ByteBuffer.allocate(KEY_AT).putLong(1, timeMs).array();
+    }
+
+    /** Finds the stream time of an earlier run. It is the time of the latest record, which is still being delayed. */
+    private void restore() {
+        if (isRestored) {
+            return;
+        }
+        isRestored = true;
+        try (StateCursor cursor = store.all()) {
+            while (cursor.next()) {
+                streamTimeMs = BufferedChange.read(cursor.value(), store.name()).timestampMs();
+                byte[] held = cursor.key();
+                number = Math.max(number, ByteBuffer.wrap(held).getInt(held.length - NUMBER_BYTES));
+            }
+        }
+    }
+
+    @Override
+    public void flush() {
+        join.flush();
+    }
+
+    @Override
+    public void close() {
+        join.close();
+    }
+}

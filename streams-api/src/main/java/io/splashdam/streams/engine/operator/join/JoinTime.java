@@ -1,0 +1,85 @@
+package io.splashdam.streams.engine.operator.join;
+
+import io.splashdam.streams.engine.operator.TaskProgress;
+
+/**
+ * The state that both sides of a left or outer stream-stream join share: stream time, and the timestamp of the earliest
+ * record that still waits for a match.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class JoinTime {
+    private long streamTimeMs = TaskProgress.NONE;
+    private long leftMs = TaskProgress.NONE;
+    private long rightMs = TaskProgress.NONE;
+    private long earliestWaitingMs = Long.MAX_VALUE;
+    private boolean isResumed;
+
+    /** No record before this timestamp waits. Scans begin here, so that they do not pass the deleted records again. */
+    private long scanFromMs;
+
+    void advance(long timestampMs) {
+        streamTimeMs = Math.max(streamTimeMs, timestampMs);
+    }
+
+    /**
+     * Sets the watermark of one side. Stream time advances to the lower watermark of both sides.
+     *
+     * @return true if stream time has advanced
+     */
+    boolean onWatermark(boolean isLeft, long watermarkMs) {
+        if (isLeft) {
+            leftMs = watermarkMs;
+        } else {
+            rightMs = watermarkMs;
+        }
+        long beforeMs = streamTimeMs;
+        advance(Math.min(leftMs, rightMs));
+        return streamTimeMs > beforeMs;
+    }
+
+    /** Ends the wait of all records, because no match can arrive any more. */
+    void endInput() {
+        streamTimeMs = Long.MAX_VALUE;
+    }
+
+    long streamTimeMs() {
+        return streamTimeMs;
+    }
+
+    void addWaiting(long timestampMs) {
+        scanFromMs = Math.min(scanFromMs, timestampMs);
+        earliestWaitingMs = Math.min(earliestWaitingMs, timestampMs);
+    }
+
+    /**
+     * Returns true at the first call only. After a restart, the store may hold waiting records whose timestamps are not
+     * known yet.
+     */
+    boolean isFirstCheck() {
+        boolean isFirst = !isResumed;
+        isResumed = true;
+        return isFirst;
+    }
+
+    void earliestWaiting(long timestampMs) {
+        earliestWaitingMs = timestampMs;
+    }
+
+    long scanFromMs() {
+        return scanFromMs;
+    }
+
+    void scanFrom(long timestampMs) {
+        scanFromMs = timestampMs;
+    }
+
+    /**
+     * Returns true if a record may have waited longer than {@code openMs}. Kafka Streams checks this at most once per
+     * second of wall-clock time. This check depends on stream time only, so that the same input always produces the
+     * same output.
+     */
+    boolean mayHaveExpired(long openMs) {
+        return earliestWaitingMs != Long.MAX_VALUE && earliestWaitingMs + openMs < streamTimeMs;
+    }
+}

@@ -1,0 +1,293 @@
+package io.splashdam.streams.engine.operator.join;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.JoinWindows;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements one side of a stream-stream join. Each record of this side is joined with the records of the other side
+ * that lie in its window. In a left or outer join, a record without a match is held until no match can arrive any more
+ * (KAFKA-10847). It is then joined with null.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class StreamStreamJoin implements Operator {
+    private final Output output;
+    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
+    private final String name;
+    private final @Nullable OperatorFailureHandler operatorFailureHandler;
+    private final SideConfig plan;
+    private final WindowStore others;
+    private final @Nullable WaitingRecords waiting;
+    private final JoinTime time;
+    private final Codec<?> keySerde;
+    /** Writes keys as the other side stores them. The bytes may differ, because a serde receives the store's topic. */
+    private final Codec<?> otherKeySerde;
+
+    private final Codec<?> valueSerde;
+    private final Codec<?> otherSerde;
+    private final long beforeMs;
+    private final long afterMs;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final SlotList found = new SlotList();
+
+    /**
+     * Represents the user's function. Returns the joined value of a left and a right value, one of which may be null.
+     */
+    @FunctionalInterface
+    public interface Joiner {
+        /** Returns the joined value. */
+        @Nullable
+        Object apply(@Nullable Object key, @Nullable Object left, @Nullable Object right);
+    }
+
+    /**
+     * Holds the configuration of one side.
+     *
+     * @param isLeft true for the stream on which the join was called
+     * @param isOuter true if records of this side are forwarded even without a match
+     * @param waiting the store of the records without a match, which both sides share; null in an inner join,
+     *     and if such records are forwarded at once
+     */
+    public record SideConfig(
+            JoinWindows windows,
+            boolean isLeft,
+            boolean isOuter,
+            JoinBuffer.Side left,
+            JoinBuffer.Side right,
+            @Nullable String waiting,
+            Joiner joiner) {
+        JoinBuffer.Side mine() {
+            return isLeft ? left : right;
+        }
+
+        JoinBuffer.Side other() {
+            return isLeft ? right : left;
+        }
+    }
+
+    private StreamStreamJoin(OperatorContext context, SideConfig plan) {
+        this.output = context.output();
+        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
+        this.name = context.name();
+        this.operatorFailureHandler = context.failureHandler();
+        this.plan = plan;
+        this.others = new WindowStore(context.store(plan.other().store()));
+        this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
+        this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
+        this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
+        this.otherKeySerde = context.keyCodec(plan.other().store(), plan.other().keySerde());
+        this.valueSerde = context.valueCodec(plan.mine().store(), plan.mine().valueSerde());
+        this.otherSerde = context.valueCodec(plan.other().store(), plan.other().valueSerde());
+        JoinWindows windows = plan.windows();
+        others.keepIndex(windows.size());
+        this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
+        this.afterMs = plan.isLeft() ? windows.afterMs() : windows.beforeMs();
+    }
+
+    /** Returns a factory for one side of the join. */
+    public static OperatorFactory of(SideConfig plan) {
+        return context -> new StreamStreamJoin(context, plan);
+    }
+
+    @Override
+    public void process(Row in) {
+        if (!taskProgress.usesWatermarks()) {
+            time.advance(in.timestampMs());
+        }
+        if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {
+            countDropped.run();
+        } else if (in.key().isNull()) {
+            emit(in, null, in.timestampMs());
+        } else {
+            join(in);
+        }
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        // Records of this side before the watermark are not expected any more, so older records of the other side are
+        // no longer needed.
+        others.advance(watermarkMs);
+        boolean isFurther = time.onWatermark(plan.isLeft(), watermarkMs);
+        return waiting != null && isFurther && releaseWaiting(waiting, null);
+    }
+
+    /**
+     * Does nothing in an inner join, which holds no records back. Its stored records may still match the records of a
+     * later run.
+     */
+    @Override
+    public boolean endInput() {
+        long latestMs = others.latestStartMs();
+        if (waiting == null) {
+            return false;
+        }
+        if (latestMs >= 0) {
+            others.advance(latestMs + others.entries().spec().shape().retentionMs() + 1);
+        }
+        time.endInput();
+        boolean hasForwarded = releaseWaiting(waiting, null);
+        return others.storeStreamTime() | hasForwarded;
+    }
+
+    @Override
+    public void flush() {
+        if (taskProgress.usesWatermarks()) {
+            others.storeStreamTime();
+        }
+    }
+
+    private void join(Row in) {
+        long timestampMs = in.timestampMs();
+        if (waiting != null && !taskProgress.usesWatermarks() && timestampMs == time.streamTimeMs()) {
+            releaseWaiting(waiting, in);
+        }
+        Field otherKey = in.key().serialized(otherKeySerde, key);
+        found.clear();
+        others.find(
+                otherKey.bytes(),
+                otherKey.at(),
+                otherKey.length(),
+                Math.max(0L, timestampMs - beforeMs),
+                Math.max(0L, timestampMs + afterMs),
+                found);
+        KeyValueStore entries = others.entries();
+        entries.load();
+        boolean hasMatched = false;
+        for (int i = 0; i < found.count(); i++) {
+            int slot = found.slot(i);
+            if (entries.isPresent(slot)) {
+                hasMatched = true;
+                if (waiting != null) {
+                    waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
+                }
+                Object other =
+                        otherSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot));
+                emit(in, other, Math.max(timestampMs, found.timeMs(i)));
+            }
+        }
+        if (!hasMatched && plan.isOuter()) {
+            await(in);
+        }
+    }
+
+    private void await(Row in) {
+        long timestampMs = in.timestampMs();
+        if (waiting == null || Math.max(0L, timestampMs + afterMs) < time.streamTimeMs()) {
+            emit(in, null, timestampMs);
+        } else {
+            time.addWaiting(timestampMs);
+            byte[] keyBytes = in.key().toArray(keySerde, key);
+            value.clear();
+            in.value().serialize(valueSerde, value);
+            waiting.add(timestampMs, plan.isLeft(), keyBytes, value.array(), value.size());
+        }
+    }
+
+    private void emit(Row in, @Nullable Object other, long timestampMs) {
+        Field joined = Field.of(joined(in, plan.isLeft(), other));
+        output.forward(new Row(in.key(), joined, timestampMs, in.headers(), in.origin()));
+    }
+
+    private @Nullable Object joined(Row row, boolean isLeft, @Nullable Object other) {
+        Object mine = row.value().get();
+        return plan.joiner().apply(row.key().get(), isLeft ? mine : other, isLeft ? other : mine);
+    }
+
+    /**
+     * Forwards the waiting records that cannot get a match any more, in the order of their timestamps. Stops when both
+     * sides have a record that can still get one.
+     *
+     * @param in the record that has advanced stream time; null if a watermark has advanced it
+     */
+    private boolean releaseWaiting(WaitingRecords records, @Nullable Row in) {
+        if (time.isFirstCheck()) {
+            resume(records);
+        }
+        long graceMs = plan.windows().gracePeriodMs();
+        if (!time.mayHaveExpired(afterMs + graceMs)) {
+            return false;
+        }
+        time.earliestWaiting(Long.MAX_VALUE);
+        boolean isLeftOpen = false;
+        boolean isRightOpen = false;
+        List<WaitingRecords.Waiting> released = new ArrayList<>();
+        long firstOpenMs = Long.MAX_VALUE;
+        try (WaitingRecords.Cursor cursor = records.cursor(time.scanFromMs())) {
+            while (cursor.next()) {
+                WaitingRecords.Waiting next = cursor.waiting();
+                time.earliestWaiting(next.timestampMs());
+                if (isLeftOpen && isRightOpen) {
+                    break;
+                }
+                long openMs = next.isLeft()
+                        ? plan.windows().afterMs()
+                        : plan.windows().beforeMs();
+                if (next.timestampMs() + openMs + graceMs >= time.streamTimeMs()) {
+                    firstOpenMs = Math.min(firstOpenMs, next.timestampMs());
+                    isLeftOpen |= next.isLeft();
+                    isRightOpen |= !next.isLeft();
+                    // Kafka Streams visits each duplicate, and the last visited record determines the next search.
+                    if (isLeftOpen && isRightOpen && next.values().size() > 1) {
+                        break;
+                    }
+                } else {
+                    release(next, in);
+                    released.add(next);
+                }
+            }
+        }
+        released.forEach(records::delete);
+        time.scanFrom(firstOpenMs);
+        return !released.isEmpty();
+    }
+
+    private void resume(WaitingRecords records) {
+        try (WaitingRecords.Cursor cursor = records.cursor(0)) {
+            if (cursor.next()) {
+                time.addWaiting(cursor.waiting().timestampMs());
+            }
+        }
+    }
+
+    /**
+     * If the joiner throws an exception, the waiting record is skipped, not the one whose arrival has ended the wait.
+     */
+    private void release(WaitingRecords.Waiting waited, @Nullable Row in) {
+        Field waitedKey = Field.of(waited.key(), keySerdeOf(waited));
+        Codec<?> serde = waited.isLeft() == plan.isLeft() ? valueSerde : otherSerde;
+        for (byte[] bytes : waited.values()) {
+            Row row = new Row(waitedKey, Field.of(bytes, serde), waited.timestampMs(), List.of(), null);
+            Field joined;
+            try {
+                joined = Field.of(joined(row, waited.isLeft(), null));
+            } catch (Exception e) {
+                OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
+                continue;
+            }
+            output.forward((in == null ? row : in.withTimestamp(waited.timestampMs())).with(waitedKey, joined));
+        }
+    }
+
+    private Codec<?> keySerdeOf(WaitingRecords.Waiting waited) {
+        return waited.isLeft() == plan.isLeft() ? keySerde : otherKeySerde;
+    }
+}

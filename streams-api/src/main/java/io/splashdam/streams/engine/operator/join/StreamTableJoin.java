@@ -1,0 +1,99 @@
+package io.splashdam.streams.engine.operator.join;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.table.TableView;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins each record with the table's value for its key at its timestamp.  Records
+ * without a value are dropped. Records without a key are dropped as well, except in a left join.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class StreamTableJoin implements Operator {
+    private final Output output;
+    private final Runnable countDropped;
+    private final TableView.Lookup table;
+    private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
+    private final boolean isLeft;
+    private final Joiner joiner;
+
+    /** Joins a record with the value that the table has for {@code tableKey}. */
+    @FunctionalInterface
+    public interface Joiner {
+        @Nullable
+        Object apply(@Nullable Object key, @Nullable Object tableKey, @Nullable Object value, @Nullable Object other);
+    }
+
+    private StreamTableJoin(
+            OperatorContext context,
+            TableView table,
+            @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf,
+            boolean isLeft,
+            Joiner joiner) {
+        this.output = context.output();
+        this.countDropped = context.dropCounter();
+        this.table = table.open(context);
+        this.keyOf = keyOf;
+        this.isLeft = isLeft;
+        this.joiner = joiner;
+    }
+
+    /** Returns a factory for a join by the keys of the records. */
+    public static OperatorFactory of(TableView table, boolean isLeft, StreamStreamJoin.Joiner joiner) {
+        return context -> new StreamTableJoin(
+                context, table, null, isLeft, (key, sameKey, value, other) -> joiner.apply(key, value, other));
+    }
+
+    /**
+     * Returns a factory for a join by the keys that {@code keyOf} returns for the records. As in Kafka
+     * Streams, it is called once to check each record, even one without a value, and again for the lookup.
+     */
+    public static OperatorFactory ofMappedKeys(
+            TableView table,
+            BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf,
+            boolean isLeft,
+            Joiner joiner) {
+        return context -> new StreamTableJoin(context, table, keyOf, isLeft, joiner);
+    }
+
+    @Override
+    public void process(Row in) {
+        table.advance(in.timestampMs());
+        if ((lookupKey(in).isNull() && !isLeft) || in.value().isNull()) {
+            countDropped.run();
+            return;
+        }
+        Field key = lookupKey(in);
+        Object other = key.isNull()
+                ? null
+                : table.find(key, TableView.Version.AS_OF, in.timestampMs())
+                        .value()
+                        .get();
+        if (other != null || isLeft) {
+            output.forward(in.withValue(
+                    joiner.apply(in.key().get(), key.get(), in.value().get(), other)));
+        }
+    }
+
+    private Field lookupKey(Row in) {
+        return keyOf == null
+                ? in.key()
+                : Field.of(keyOf.apply(in.key().get(), in.value().get()));
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        if (keyOf == null) {
+            table.readAhead(keys);
+        }
+        output.readAhead(keys);
+    }
+}

@@ -1,0 +1,153 @@
+package io.splashdam.streams.engine.operator.join;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableView;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements one side of a table-table join. Each change of this side is joined with the current value of the other
+ * side.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class TableTableJoin implements Operator {
+    private final Output output;
+    private final Runnable countDropped;
+    private final TableView.Lookup other;
+    private final Join join;
+    private final boolean isLeft;
+    private final boolean isOldValueSent;
+
+    /**
+     * Specifies the keys of the joined table: those that exist in both tables, in the left table, or in either table.
+     */
+    public enum Kind {
+        INNER,
+        LEFT,
+        OUTER
+    }
+
+    /** Joins a left and a right value. The result is null if the joined table does not contain the key. */
+    public record Join(Kind kind, StreamStreamJoin.Joiner joiner) {
+        @Nullable
+        Object of(@Nullable Object key, @Nullable Object left, @Nullable Object right) {
+            boolean isThere = switch (kind) {
+                case INNER -> left != null && right != null;
+                case LEFT -> left != null;
+                case OUTER -> left != null || right != null;
+            };
+            return isThere ? joiner.apply(key, left, right) : null;
+        }
+    }
+
+    private TableTableJoin(
+            OperatorContext context, TableView other, Join join, boolean isLeft, boolean isOldValueSent) {
+        this.output = context.output();
+        this.countDropped = context.dropCounter();
+        this.other = other.open(context);
+        this.join = join;
+        this.isLeft = isLeft;
+        this.isOldValueSent = isOldValueSent;
+    }
+
+    /**
+     * Returns a factory for one side of the join.
+     *
+     * @param isLeft true for the table on which the join was called
+     */
+    public static OperatorFactory of(TableView other, Join join, boolean isLeft, TableRequirements requirements) {
+        return context -> new TableTableJoin(context, other, join, isLeft, requirements.isOldValueRequired());
+    }
+
+    @Override
+    public void process(Row in) {
+        other.advance(in.timestampMs());
+        if (in.key().isNull() || in.isSuperseded()) {
+            countDropped.run();
+            return;
+        }
+        TableView.Found found = other.findLatest(in.key());
+        Object key = in.key().get();
+        Object otherValue = found.value().get();
+        Object value = in.value().get();
+        Object oldValue = in.oldObject();
+        if (otherValue == null && (!isKept() || (value == null && oldValue == null))) {
+            return;
+        }
+        Field joined = Field.of(joined(key, value, otherValue));
+        Field old = isOldValueSent ? Field.of(joined(key, oldValue, otherValue)) : null;
+        long timestampMs = otherValue == null ? in.timestampMs() : Math.max(in.timestampMs(), found.timestampMs());
+        output.forward(in.withChange(joined, old).withTimestamp(timestampMs));
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        other.readAhead(keys);
+    }
+
+    /** Returns true if keys of this side are in the joined table even if the other side does not have them. */
+    private boolean isKept() {
+        return join.kind() == Kind.OUTER || (join.kind() == Kind.LEFT && isLeft);
+    }
+
+    private @Nullable Object joined(@Nullable Object key, @Nullable Object value, @Nullable Object otherValue) {
+        return isLeft ? join.of(key, value, otherValue) : join.of(key, otherValue, value);
+    }
+
+    /** Returns a view of a joined table that is not kept in a store. Each lookup reads both tables. */
+    public static TableView view(TableView left, TableView right, Join join) {
+        return new TableView() {
+            @Override
+            public List<String> stores() {
+                Set<String> both = new LinkedHashSet<>(left.stores());
+                both.addAll(right.stores());
+                return List.copyOf(both);
+            }
+
+            @Override
+            public Lookup open(OperatorContext context) {
+                return new JoinedLookup(left.open(context), right.open(context), join);
+            }
+        };
+    }
+
+    private record JoinedLookup(TableView.Lookup left, TableView.Lookup right, Join join) implements TableView.Lookup {
+        @Override
+        public TableView.Found find(Field key, TableView.Version version, long timestampMs) {
+            TableView.Found one = left.find(key, version.withoutHistory(), timestampMs);
+            Object leftValue = one.value().get();
+            if (leftValue == null && join.kind() != Kind.OUTER) {
+                return TableView.Found.NOTHING;
+            }
+            TableView.Found other = right.find(key, version.withoutHistory(), timestampMs);
+            Object rightValue = other.value().get();
+            return new TableView.Found(
+                    Field.of(join.of(key.get(), leftValue, rightValue)),
+                    Math.max(
+                            leftValue == null ? Long.MIN_VALUE : one.timestampMs(),
+                            rightValue == null ? Long.MIN_VALUE : other.timestampMs()));
+        }
+
+        @Override
+        public void advance(long timestampMs) {
+            left.advance(timestampMs);
+            right.advance(timestampMs);
+        }
+
+        @Override
+        public void readAhead(NextKeys keys) {
+            left.readAhead(keys);
+            right.readAhead(keys);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.splashdam.streams.engine.operator.table;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.errors.StreamsException;
+import io.splashdam.streams.kstream.Windowed;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays the changes of a table and forwards only the last change of each key (KIP-328). A change is forwarded when
+ * stream time has passed it by {@link SuppressConfig#waitMs}, or when the buffer is full.
+ *
+ * <p>The old value of a forwarded change is the last forwarded value of its key. In Kafka Streams it is the last
+ * suppressed value, which a downstream aggregation subtracts although it was never added.
+ *
+ * <p>Owned by the task's thread. A key keeps its due time when its value changes again.
+ */
+public final class Suppress implements Operator {
+    private final Output output;
+    private final String name;
+    private final SuppressConfig plan;
+    private final TaskProgress taskProgress;
+    private final SuppressionBuffer buffer;
+    private long streamTimeMs = TaskProgress.NONE;
+
+    /** No window that ends after this time has been forwarded yet. */
+    private long releasedUpToMs = Long.MIN_VALUE;
+
+    /**
+     * Specifies how long changes are held, and how many.
+     *
+     * @param isByWindow true if the wait begins at the end of a change's window, false if it begins at its timestamp
+     * @param waitMs how far stream time must have advanced since then, in milliseconds
+     * @param maxRecords the maximum number of held keys
+     * @param maxBytes the maximum size of the held changes; see {@code BufferedChange}
+     * @param isShutDownWhenFull true if the application stops when a limit is exceeded, false if the oldest changes are
+     *     forwarded early
+     * @param isDeletionDropped true if a key whose last change is a deletion is not forwarded
+     */
+    public record SuppressConfig(
+            boolean isByWindow,
+            long waitMs,
+            long maxRecords,
+            long maxBytes,
+            boolean isShutDownWhenFull,
+            boolean isDeletionDropped) {}
+
+    private Suppress(OperatorContext context, AggregateStore store, SuppressConfig plan) {
+        this.output = context.output();
+        this.name = context.name();
+        this.plan = plan;
+        this.taskProgress = context.progress();
+        this.buffer = SuppressionBuffer.of(context, store);
+    }
+
+    /** Returns a factory for an operator that keeps the held changes in {@code store}. */
+    public static OperatorFactory of(AggregateStore store, SuppressConfig plan) {
+        return context -> new Suppress(context, store, plan);
+    }
+
+    /** Returns a view of the table whose held changes are in {@code store}. */
+    public static TableView view(AggregateStore store, TableView upstream) {
+        return new TableView() {
+            @Override
+            public List<String> stores() {
+                return Stream.concat(Stream.of(store.name()), upstream.stores().stream())
+                        .toList();
+            }
+
+            @Override
+            public Lookup open(OperatorContext context) {
+                return new SuppressedLookup(SuppressionBuffer.of(context, store), upstream.open(context));
+            }
+        };
+    }
+
+    @Override
+    public void process(Row in) {
+        restore();
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
+        hold(in);
+        release();
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        restore();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        int held = buffer.count();
+        release();
+        return buffer.count() < held;
+    }
+
+    @Override
+    public boolean endInput() {
+        buffer.restore();
+        return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + plan.waitMs());
+    }
+
+    private void restore() {
+        buffer.restore();
+        if (streamTimeMs == TaskProgress.NONE && buffer.count() > 0) {
+            releasedUpToMs = buffer.first().getKey().timeMs() - 1;
+        }
+    }
+
+    private void hold(Row in) {
+        byte[] key = buffer.keyBytes(in.key());
+        byte[] old = buffer.valueBytes(in.oldValue());
+        BufferedChange held = buffer.get(key);
+        buffer.put(
+                key,
+                new BufferedChange(
+                        held == null ? timeMs(in) : held.bufferTimeMs(),
+                        in.timestampMs(),
+                        BufferedChange.Source.of(in.origin()),
+                        in.headers(),
+                        held == null ? old : held.prior(),
+                        old,
+                        buffer.valueBytes(in.value())));
+    }
+
+    private long timeMs(Row in) {
+        if (!plan.isByWindow()) {
+            return in.timestampMs();
+        }
+        if (in.key().get() instanceof Windowed<?> windowed) {
+            return windowed.window().end();
+        }
+        throw new IllegalStateException(
+                "Expected a windowed key, but found " + in.key().get());
+    }
+
+    private void release() {
+        while (buffer.count() > 0 && buffer.first().getKey().timeMs() <= streamTimeMs - plan.waitMs()) {
+            releaseFirst();
+        }
+        releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - plan.waitMs());
+        if (isOverfull() && plan.isShutDownWhenFull()) {
+            throw new StreamsException(
+                    ("%s buffer exceeded its max capacity. Currently [%d/%d] records and [%d/%d] bytes."
+                                    + " Pass a larger BufferConfig to suppress(), or use emitEarlyWhenFull().")
+                            .formatted(name, buffer.count(), plan.maxRecords(), buffer.bytes(), plan.maxBytes()));
+        }
+        while (buffer.count() > 0 && isOverfull()) {
+            releaseFirst();
+        }
+    }
+
+    private boolean isOverfull() {
+        return buffer.count() > plan.maxRecords() || buffer.bytes() > plan.maxBytes();
+    }
+
+    private void releaseFirst() {
+        Map.Entry<SuppressionBuffer.BufferKey, BufferedChange> first = buffer.first();
+        BufferedChange change = first.getValue();
+        if (change.value() != null || !plan.isDeletionDropped()) {
+            // As in Kafka Streams, a downstream lookup finds this change and all later ones still in the buffer.
+            output.forward(new Row(
+                    Field.of(first.getKey().key(), buffer.keySerde()),
+                    Field.of(change.value(), buffer.valueSerde()),
+                    Field.of(lastForwarded(change), buffer.valueSerde()),
+                    change.timestampMs(),
+                    change.headers(),
+                    change.source().origin(),
+                    false));
+        }
+        buffer.removeFirst();
+    }
+
+    /**
+     * The first result of a window replaces nothing, but its prior value is the initializer's value if the aggregation
+     * has no cache. A window can have a second result at the very end of its grace period, or after a restart.
+     */
+    private byte @Nullable [] lastForwarded(BufferedChange change) {
+        return plan.isByWindow() && change.bufferTimeMs() > releasedUpToMs ? null : change.prior();
+    }
+}

@@ -1,0 +1,32 @@
+package io.splashdam.streams.engine.operator.table;
+
+/**
+ * Specifies what downstream operators require of a table. It is collected while the topology is built, and read when
+ * the tasks are created.
+ *
+ * <p>Owned by the thread that builds the topology.
+ */
+public final class TableRequirements {
+    private boolean isOldValueRequired;
+    private boolean isStoreRequired;
+
+    /** Requires that each change carries the value that it replaces. */
+    public void requireOldValues() {
+        isOldValueRequired = true;
+    }
+
+    /** Returns true if changes must carry the values that they replace. */
+    public boolean isOldValueRequired() {
+        return isOldValueRequired;
+    }
+
+    /** Requires that the table is kept in a store. */
+    public void requireStore() {
+        isStoreRequired = true;
+    }
+
+    /** Returns true if the table must be kept in a store. */
+    public boolean isStoreRequired() {
+        return isStoreRequired;
+    }
+}

@@ -1,0 +1,282 @@
+package io.splashdam.streams.engine.operator.table;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.StoreExpiry;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.Expiry;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.VersionedStore;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of an operator that keeps a table. It stores changes and forwards them, either each one at once or the last
+ * one of each key at the commit. Changes carry the replaced value if a downstream operator needs it.
+ *
+ * <pre>
+ *   value in the store   [ timestamp:8 | value ]
+ * </pre>
+ *
+ * <p>In a versioned store, a slot holds the latest version of its key. A late change is stored as an older version and
+ * forwarded as {@linkplain Row#isSuperseded superseded}.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class TableState {
+    public static final int TIMESTAMP_BYTES = Long.BYTES;
+
+    /** The slot of a record that has been dropped. */
+    static final int DROPPED = -1;
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    private final KeyValueStore store;
+
+    /** Null if rows are kept until they are deleted. */
+    private final @Nullable StoreExpiry expiry;
+
+    /** The versions of the store's entries. Null if the store has only the last value of each key. */
+    private final @Nullable VersionedStore versions;
+
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final Output output;
+    private final Runnable countDropped;
+    private final boolean isCaching;
+    private final boolean isOldValueSent;
+    private final CachedChanges cached;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final Row flushed = Row.reusable();
+    private long streamTimeMs = Long.MIN_VALUE;
+
+    TableState(OperatorContext context, AggregateStore store, TableRequirements requirements) {
+        this.store = context.store(store.name());
+        this.expiry = expiry(context, this.store);
+        this.versions =
+                this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
+        this.keySerde = context.keyCodec(store.name(), store.keySerde());
+        this.valueSerde = context.valueCodec(store.name(), store.valueSerde());
+        this.output = context.output();
+        this.countDropped = context.dropCounter();
+        this.isCaching = context.isCaching() && store.isCached() && versions == null;
+        context.declareTable(store.name(), isCaching);
+        this.isOldValueSent = requirements.isOldValueRequired();
+        this.cached = CachedChanges.of(context, this.store);
+        if (isOldValueSent && isCaching) {
+            this.store.keepCommittedValues();
+        }
+    }
+
+    private static @Nullable StoreExpiry expiry(OperatorContext context, KeyValueStore store) {
+        Expiry expiry = store.expiry();
+        if (expiry == null) {
+            return null;
+        }
+        expiry.setDeletedByTable();
+        return new StoreExpiry(context, store, expiry);
+    }
+
+    public static long readLong(byte[] bytes, int at) {
+        return (long) LONG.get(bytes, at);
+    }
+
+    KeyValueStore store() {
+        return store;
+    }
+
+    /** Implements {@link Operator#readAhead}. */
+    void readAhead(NextKeys keys) {
+        keys.load(store, keySerde);
+        if (!isCaching) {
+            output.readAhead(keys);
+        }
+    }
+
+    /**
+     * Returns the loaded slot of a record's key, or {@link #DROPPED} if it has no key. A value that has expired at the
+     * timestamp of the record is deleted first, and the deletion is forwarded.
+     *
+     * @param isValueNeeded true if a record without a value is dropped too
+     */
+    int slot(Row in, boolean isValueNeeded) {
+        streamTimeMs = Math.max(streamTimeMs, in.timestampMs());
+        if (in.key().isNull() || (isValueNeeded && in.value().isNull())) {
+            countDropped.run();
+            return DROPPED;
+        }
+        Field bytes = in.key().serialized(keySerde, key);
+        int slot = versions == null
+                ? store.slot(bytes.bytes(), bytes.at(), bytes.length())
+                : versions.latestSlot(bytes.bytes(), bytes.at(), bytes.length());
+        store.load();
+        if (expiry != null) {
+            expiry.advanceTo(in.timestampMs());
+            if (expiry.isExpired(slot)) {
+                deleteExpired(expiry, slot);
+            }
+        }
+        return slot;
+    }
+
+    /** Returns the timestamp of a slot's value, or {@code otherwise} if it has no value. */
+    long timestampMs(int slot, long otherwise) {
+        return store.isPresent(slot) ? readLong(store.arena(), store.valueAt(slot)) : otherwise;
+    }
+
+    /** Returns a slot's value as an object, or null if it has none. */
+    @Nullable
+    Object value(int slot) {
+        return store.isPresent(slot)
+                ? valueSerde.deserialize(
+                        store.arena(), store.valueAt(slot) + TIMESTAMP_BYTES, store.valueLength(slot) - TIMESTAMP_BYTES)
+                : null;
+    }
+
+    private Field copyOfValue(int slot) {
+        return Field.copyOf(
+                store.arena(),
+                store.valueAt(slot) + TIMESTAMP_BYTES,
+                store.valueLength(slot) - TIMESTAMP_BYTES,
+                valueSerde);
+    }
+
+    private Field copyOfKey(int slot) {
+        return Field.copyOf(store.arena(), store.keyAt(slot), store.keyLength(slot), keySerde);
+    }
+
+    /**
+     * Returns the {@linkplain Row#oldValue old value} for the next change of a slot. It is a copy, because an
+     * aggregator may modify its aggregate.
+     *
+     * @param initial the old value if the slot has none, as in the aggregations of streams in Kafka Streams
+     */
+    @Nullable
+    Field oldValue(int slot, @Nullable Object initial) {
+        if (!isOldValueSent || isCaching) {
+            return null;
+        }
+        return store.isPresent(slot) || initial == null
+                ? copyOfValue(slot)
+                : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
+    }
+
+    /** Returns the old value of an incoming change as that of the next change. It may differ from the slot's value. */
+    @Nullable
+    Field oldValue(Row in) {
+        return isOldValueSent ? Objects.requireNonNullElse(in.oldValue(), Field.NULL) : null;
+    }
+
+    /**
+     * Sets the value of a slot, or deletes it if {@code next} is null. Forwards the change, unless only the last value
+     * of each commit is forwarded.
+     */
+    void update(int slot, Row in, Field next, @Nullable Field old, long timestampMs) {
+        long validToMs = VersionedStore.VALID_TO_UNDEFINED;
+        if (versions != null) {
+            validToMs = putVersion(versions, slot, next, timestampMs);
+        } else if (next.isNull()) {
+            store.delete(slot);
+        } else {
+            value.clear();
+            value.writeLong(timestampMs);
+            next.serialize(valueSerde, value);
+            store.put(slot, value.array(), 0, value.size());
+        }
+        if (isCaching) {
+            cached.onWrite(slot, in);
+            if (next.isNull()) {
+                cached.onDeletion(slot, in.timestampMs());
+            }
+        } else if (validToMs == VersionedStore.NOT_PUT) {
+            countDropped.run();
+        } else {
+            boolean isSuperseded = validToMs != VersionedStore.VALID_TO_UNDEFINED;
+            output.forward(new Row(in.key(), next, old, timestampMs, in.headers(), in.origin(), isSuperseded));
+        }
+    }
+
+    /** Stores a version for the key of a slot. The slot itself does not change if the key has a later version. */
+    private long putVersion(VersionedStore into, int slot, Field next, long timestampMs) {
+        int prefixBytes = VersionedStore.prefixBytes();
+        Field bytes = next.isNull() ? next : next.serialized(valueSerde, value);
+        return into.put(
+                store.arena(),
+                store.keyAt(slot) + prefixBytes,
+                store.keyLength(slot) - prefixBytes,
+                timestampMs,
+                bytes.bytes(),
+                bytes.at(),
+                next.isNull() ? -1 : bytes.length());
+    }
+
+    private void deleteExpired(StoreExpiry rows, int slot) {
+        long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
+        Field old = oldValue(slot, null);
+        store.delete(slot);
+        cached.onExpiry(slot);
+        if (!isCaching) {
+            output.forward(new Row(copyOfKey(slot), Field.NULL, old, expiryMs, List.of(), null, false));
+        }
+    }
+
+    /** Returns true if the next commit has expired rows to delete; see {@link Operator#onWatermark}. */
+    boolean onWatermark(long watermarkMs) {
+        return expiry != null && expiry.onWatermark(watermarkMs);
+    }
+
+    /** Deletes expired rows, and forwards the cached changes. */
+    void flush() {
+        if (expiry != null) {
+            expiry.forEachExpired(slot -> deleteExpired(expiry, slot));
+            streamTimeMs = Math.max(streamTimeMs, expiry.timeMs());
+        }
+        if (isCaching) {
+            cached.flush(this::forwardCached);
+        }
+    }
+
+    private void forwardCached(int slot, @Nullable Origin origin, List<Header> headers) {
+        boolean isPresent = store.isPresent(slot);
+        if (!isPresent && !cached.wasJoined(slot) && !store.wasPresent(slot)) {
+            // The value was added and deleted since the last commit, and no result depends on it.
+
+            return;
+        }
+
+        // The deletion of an expired row has no record, so stream time is used.
+        long timestampMs = isPresent ? timestampMs(slot, 0) : cached.deletedAtMs(slot, streamTimeMs);
+        flushed.key().wrap(store.arena(), store.keyAt(slot), store.keyLength(slot), keySerde);
+        forwardCached(flushed.reuse(timestampMs, headers, origin), store, slot, valueSerde, isOldValueSent, output);
+    }
+
+    /**
+     * Forwards a reusable row with the value of a slot, and the value that it had at the last commit if that is needed.
+     */
+    public static void forwardCached(
+            Row row, KeyValueStore store, int slot, Codec<?> codec, boolean isOldValueSent, Output output) {
+        int prefixBytes = store.spec().layout().prefixBytes();
+        row.value()
+                .wrap(store.arena(), store.valueAt(slot) + prefixBytes, store.valueLength(slot) - prefixBytes, codec);
+        if (!isOldValueSent) {
+            output.forward(row);
+            return;
+        }
+        byte[] old = store.committedValue(slot);
+        output.forward(row.withChange(
+                row.value(), old == null ? Field.NULL : Field.of(old, prefixBytes, old.length - prefixBytes, codec)));
+    }
+}

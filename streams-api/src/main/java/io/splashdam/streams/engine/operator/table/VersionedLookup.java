@@ -1,0 +1,38 @@
+package io.splashdam.streams.engine.operator.table;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.VersionedStore;
+
+/** Reads a versioned table. Owned by the task's thread. */
+final class VersionedLookup implements TableView.Lookup {
+    private final KeyValueStore store;
+    private final VersionedStore versions;
+    private final Codec<?> keySerde;
+    private final Codec<?> valueSerde;
+    private final ByteSink buffer = new ByteSink(64);
+
+    VersionedLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde) {
+        this.store = store;
+        this.versions = new VersionedStore(store);
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+    }
+
+    @Override
+    public TableView.Found find(Field key, TableView.Version version, long timestampMs) {
+        byte[] bytes = key.toArray(keySerde, buffer);
+        int slot = versions.latestSlot(bytes, 0, bytes.length);
+        store.load();
+        TableView.Found latest = TableView.Found.in(store, slot, valueSerde);
+        if (version != TableView.Version.AS_OF || (store.isPresent(slot) && latest.timestampMs() <= timestampMs)) {
+            return latest;
+        }
+        VersionedStore.Version ended = versions.getEnded(bytes, timestampMs);
+        return ended == null
+                ? TableView.Found.NOTHING
+                : new TableView.Found(Field.of(ended.value(), valueSerde), ended.validFromMs());
+    }
+}

@@ -1,0 +1,50 @@
+package io.splashdam.streams.engine.operator.table;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
+
+/** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
+final class WindowedLookup implements TableView.Lookup {
+    private final KeyValueStore store;
+    private final StoreShape shape;
+    private final Codec<?> windowedSerde;
+    private final Codec<?> valueSerde;
+    private final ByteSink windowed = new ByteSink(64);
+    private final ByteSink stored = new ByteSink(64);
+
+    WindowedLookup(KeyValueStore store, Codec<?> windowedSerde, Codec<?> valueSerde) {
+        this.store = store;
+        this.shape = store.spec().shape();
+        this.windowedSerde = windowedSerde;
+        this.valueSerde = valueSerde;
+    }
+
+    /** The timestamp of a session is its end. */
+    @Override
+    public TableView.Found find(Field key, TableView.Version version, long timestampMs) {
+        int slot = slot(key);
+        store.load();
+        if (!store.isPresent(slot) || store.spec().layout().hasTimestamp()) {
+            return TableView.Found.in(store, slot, valueSerde);
+        }
+        int front = shape.prefixBytes();
+        return new TableView.Found(
+                Field.of(store.arena(), store.valueAt(slot), store.valueLength(slot), valueSerde),
+                shape.timeMs(store.arena(), store.keyAt(slot) + front, store.keyLength(slot) - front));
+    }
+
+    private int slot(Field key) {
+        windowed.clear();
+        key.serialize(windowedSerde, windowed);
+        if (shape.kind() == StoreShape.Kind.WINDOW) {
+            windowed.writeInt(0);
+        }
+        stored.clear();
+        stored.writeLong(shape.segmentOf(windowed.array(), 0, windowed.size()));
+        stored.write(windowed.array(), 0, windowed.size());
+        return store.slot(stored.array(), 0, stored.size());
+    }
+}

@@ -1,0 +1,59 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.TableState;
+import io.splashdam.state.WindowCursor;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.TimeWindows;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards the final result of each time window that has closed, ordered by start and key.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class ClosedWindowEmitter extends ClosedEmitter {
+    private final WindowStore store;
+    private final WindowedTable table;
+    private final TimeWindows windows;
+
+    ClosedWindowEmitter(WindowStore store, WindowedTable table, TimeWindows windows) {
+        super(table.emittedTime(store::storedTimeMs, store::storedTimeMs));
+        this.store = store;
+        this.table = table;
+        table.keepExpired();
+        this.windows = windows;
+    }
+
+    @Override
+    @Nullable
+    Closed find(long emittedUpToMs, long closedUpToMs) {
+        long lastMs = closedUpToMs - windows.size();
+        if (closedUpToMs <= emittedUpToMs || lastMs < 0) {
+            return null;
+        }
+        boolean isFirst = emittedUpToMs == TaskProgress.NONE;
+        long firstMs = isFirst ? 0 : Math.max(0, emittedUpToMs - windows.size()) + 1;
+        if (!isFirst && isSameWindows(firstMs - 1, lastMs)) {
+            return null;
+        }
+        // The cursor opens nothing before its first entry is read.
+        WindowCursor cursor = store.fetchAll(firstMs, lastMs);
+        return (origin, headers) -> {
+            boolean hasForwarded = false;
+            try (cursor) {
+                while (cursor.next()) {
+                    hasForwarded = true;
+                    byte[] value = cursor.value();
+                    table.emitFinal(cursor.storedKey(), value, TableState.readLong(value, 0), origin, headers);
+                }
+            }
+            return hasForwarded;
+        };
+    }
+
+    private boolean isSameWindows(long oneMs, long otherMs) {
+        return windows.firstStartMs(oneMs) == windows.firstStartMs(otherMs)
+                && oneMs / windows.advanceMs() == otherMs / windows.advanceMs();
+    }
+}

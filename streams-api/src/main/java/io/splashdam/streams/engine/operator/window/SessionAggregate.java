@@ -1,0 +1,217 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.LateRecords;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.state.SessionStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.streams.kstream.SessionWindows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates the records of each session into one value. A record whose timestamp is within the inactivity gap of
+ * existing sessions is merged with them into one session. The old sessions are then deleted, and the deletions are
+ * forwarded.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class SessionAggregate implements Operator {
+    private final WindowedTable table;
+    private final SessionStore store;
+    private final long gapMs;
+    private final long graceMs;
+    private final Folds folds;
+    private final LateRecords late;
+    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
+    private final @Nullable ClosedSessionEmitter closed;
+    private final SlotList slots = new SlotList();
+    private final List<ExistingSession> found = new ArrayList<>();
+    private long streamTimeMs = TaskProgress.NONE;
+
+    /**
+     * Holds the user's functions.
+     *
+     * @param initial returns the value of a session without records
+     * @param add adds a record to the value of a session
+     * @param merge merges the values of two sessions
+     */
+    public record Folds(Supplier<@Nullable Object> initial, WindowAggregate.Fold add, Merge merge) {}
+
+    /** Merges the values of two sessions. */
+    @FunctionalInterface
+    public interface Merge {
+        /** Returns the merged value. {@code one} is null if it is the value of a session without records. */
+        @Nullable
+        Object apply(Object key, @Nullable Object one, Object other);
+    }
+
+    private record ExistingSession(int slot, long startMs, long endMs, Field value) {}
+
+    private SessionAggregate(
+            OperatorContext context,
+            AggregateStore spec,
+            SessionWindows windows,
+            WindowedChanges changes,
+            Folds folds) {
+        Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
+        Codec<?> valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
+        this.table = new WindowedTable(context, spec, keys, Codecs.sessionWindowed(keys), valueSerde, changes);
+        this.store = new SessionStore(table.store());
+        this.gapMs = windows.inactivityGap();
+        store.keepIndex(gapMs);
+        this.graceMs = windows.gracePeriodMs();
+        this.folds = folds;
+        this.late = LateRecords.of(context, changes.isLateForwarded());
+        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
+        if (taskProgress.usesWatermarks()) {
+            store.useWatermarks();
+        }
+        this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
+    }
+
+    /** Returns a factory for an operator that keeps its sessions in {@code store}. */
+    public static OperatorFactory of(
+            AggregateStore store, SessionWindows windows, WindowedChanges changes, Folds folds) {
+        return context -> new SessionAggregate(context, store, windows, changes, folds);
+    }
+
+    /**
+     * Restores the time of an earlier run, so that closed sessions stay closed. Without watermarks, stream time is
+     * stored only when the input ends.
+     */
+    private void restoreTime() {
+        if (streamTimeMs == TaskProgress.NONE) {
+            streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+        }
+    }
+
+    @Override
+    public void process(Row in) {
+        if (in.key().isNull()) {
+            countDropped.run();
+            return;
+        }
+        restoreTime();
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, in.timestampMs());
+        long closedBeforeMs = streamTimeMs - graceMs - gapMs;
+        if (closed == null) {
+            aggregate(in, closedBeforeMs);
+        } else {
+            closed.emitAfter(() -> aggregate(in, closedBeforeMs), closedBeforeMs, in);
+        }
+    }
+
+    private void aggregate(Row in, long closedBeforeMs) {
+        long timestampMs = in.timestampMs();
+        byte[] keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
+        find(keyBytes, timestampMs);
+        Object key = Objects.requireNonNull(in.key().get());
+        long startMs = timestampMs;
+        long endMs = timestampMs;
+        Object aggregate = folds.initial().get();
+        for (ExistingSession session : found) {
+            aggregate = folds.merge()
+                    .apply(
+                            key,
+                            aggregate,
+                            Objects.requireNonNull(session.value().get()));
+            startMs = Math.min(startMs, session.startMs());
+            endMs = Math.max(endMs, session.endMs());
+        }
+        if (endMs < closedBeforeMs || table.store().hasDeleted(endMs)) {
+            late.addMissedWindow(startMs, endMs);
+            late.finishRecord(in, false, closedBeforeMs);
+            return;
+        }
+        List<ExistingSession> merged = startMs != timestampMs || endMs != timestampMs ? found : List.of();
+        for (ExistingSession session : merged) {
+            remove(keyBytes, session, in);
+        }
+        Object added;
+        try {
+            added = folds.add().apply(key, in.value().get(), aggregate);
+        } catch (RuntimeException e) {
+            // A handler may skip the record. Kafka Streams then loses the merged sessions.
+            for (ExistingSession session : merged) {
+                put(keyBytes, session.startMs(), session.endMs(), table.valueAsStored(session.value()), in);
+            }
+            throw e;
+        }
+        put(keyBytes, startMs, endMs, added, in);
+    }
+
+    private void find(byte[] key, long timestampMs) {
+        found.clear();
+        slots.clear();
+        store.find(key, timestampMs - gapMs, timestampMs + gapMs, slots);
+        table.store().load();
+        for (int i = 0; i < slots.count(); i++) {
+            int slot = slots.slot(i);
+            Field value = table.copyOfValue(slot);
+            if (value.get() != null) {
+                found.add(new ExistingSession(slot, slots.discriminator(i), slots.timeMs(i), value));
+            }
+        }
+    }
+
+    private void remove(byte[] key, ExistingSession session, Row in) {
+        Field old = table.oldValue(session.slot(), null);
+        store.remove(session.slot(), key, session.startMs(), session.endMs());
+        table.sessionChanged(session.slot(), in, null, old, session.endMs());
+    }
+
+    private void put(byte[] key, long startMs, long endMs, @Nullable Object aggregate, Row in) {
+        int slot = store.slot(key, startMs, endMs);
+        if (slot < 0) {
+            throw new IllegalStateException("Expected store " + table.store().name()
+                    + " to retain open sessions, but the session that ends at " + endMs
+                    + " has already expired at stream time " + streamTimeMs);
+        }
+
+        if (aggregate == null) {
+            store.remove(slot, key, startMs, endMs);
+        } else {
+            table.put(slot, aggregate, endMs);
+        }
+        table.sessionChanged(slot, in, aggregate, Field.NULL, endMs);
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
+        // The store may delete closed sessions only after their results have been forwarded.
+        store.advance(streamTimeMs);
+
+        return hasForwarded;
+    }
+
+    @Override
+    public boolean endInput() {
+        // A record could extend the latest session until one inactivity gap after its end.
+        long latestMs = store.latestEndMs();
+        return latestMs >= 0 && (onWatermark(latestMs + 2 * gapMs + graceMs + 1) | store.storeStreamTime());
+    }
+
+    @Override
+    public void flush() {
+        if (taskProgress.usesWatermarks()) {
+            store.storeStreamTime();
+        }
+        table.flush();
+    }
+}

@@ -1,0 +1,317 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.LateRecords;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.TableState;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.SlidingWindows;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates records in sliding windows (KIP-450). Each record defines two windows: one that ends at its timestamp, and
+ * one that begins just after it. The second one is created when it contains at least one record.
+ *
+ * <pre>
+ *   record at t     left window [t - difference, t]     right window [t + 1, t + 1 + difference]
+ * </pre>
+ *
+ * <p>Owned by the task's thread. The timestamp of a window is that of its latest record.
+ */
+public final class SlidingAggregate implements Operator {
+    private final WindowedTable table;
+    private final WindowStore store;
+    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
+    private final LateRecords late;
+    private final WindowAggregate.Folding folding;
+    private final long differenceMs;
+    private final long graceMs;
+    private final @Nullable ClosedSlidingWindowEmitter closed;
+    private final SlotList slots = new SlotList();
+    private final List<ExistingWindow> found = new ArrayList<>();
+    private final Set<Long> starts = new HashSet<>();
+    private long streamTimeMs = TaskProgress.NONE;
+
+    // State of the record that is being processed.
+    private byte[] keyBytes = {};
+    private long timestampMs;
+    private long closedBeforeMs;
+    /** True if at least one window has accepted the record. */
+    private boolean isTaken;
+
+    /** A window as it was before the current record. */
+    private record ExistingWindow(long startMs, long latestMs, Object aggregate) {}
+
+    private SlidingAggregate(
+            OperatorContext context,
+            AggregateStore spec,
+            SlidingWindows windows,
+            WindowedChanges changes,
+            WindowAggregate.Folding folding) {
+        Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
+        Codec<?> valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
+        this.table = new WindowedTable(
+                context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
+        this.store = new WindowStore(table.store());
+        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
+        this.late = LateRecords.of(context, changes.isLateForwarded());
+        this.folding = folding;
+        this.differenceMs = windows.timeDifferenceMs();
+        this.graceMs = windows.gracePeriodMs();
+        store.keepIndex(2 * differenceMs);
+        if (taskProgress.usesWatermarks()) {
+            store.useWatermarks();
+        }
+        this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
+    }
+
+    /** Returns a factory for an operator that keeps its windows in {@code store}. */
+    public static OperatorFactory of(
+            AggregateStore store, SlidingWindows windows, WindowedChanges changes, WindowAggregate.Folding folding) {
+        return context -> new SlidingAggregate(context, store, windows, changes, folding);
+    }
+
+    /**
+     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, stream time is
+     * stored only when the input ends.
+     */
+    private void restoreTime() {
+        if (streamTimeMs == TaskProgress.NONE) {
+            streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+        }
+    }
+
+    @Override
+    public void process(Row in) {
+        if (in.key().isNull() || in.value().isNull()) {
+            countDropped.run();
+            return;
+        }
+        restoreTime();
+        timestampMs = in.timestampMs();
+        streamTimeMs = taskProgress.streamTimeAfter(streamTimeMs, timestampMs);
+        closedBeforeMs = streamTimeMs - graceMs;
+        if (closed == null) {
+            aggregate(in);
+        } else {
+            closed.emitAfter(() -> aggregate(in), closedBeforeMs, in);
+        }
+    }
+
+    private void aggregate(Row in) {
+        if (timestampMs + 1 + differenceMs <= closedBeforeMs
+                || table.store().hasDeleted(Math.max(0, timestampMs - differenceMs))) {
+            late.addMissedWindow(timestampMs - differenceMs, timestampMs);
+            late.finishRecord(in, false, closedBeforeMs);
+            return;
+        }
+        keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
+        starts.clear();
+        isTaken = false;
+        if (timestampMs < differenceMs) {
+            processEarly(in);
+        } else {
+            processUsual(in);
+        }
+        late.finishRecord(in, isTaken, closedBeforeMs);
+    }
+
+    private void find(long fromMs) {
+        found.clear();
+        slots.clear();
+        store.find(keyBytes, 0, keyBytes.length, fromMs, timestampMs + 1, slots);
+        KeyValueStore entries = table.store();
+        entries.load();
+        for (int i = 0; i < slots.count(); i++) {
+            int slot = slots.slot(i);
+            Object aggregate = table.value(slot);
+            if (aggregate != null) {
+                int at = entries.valueAt(slot);
+                found.add(new ExistingWindow(slots.timeMs(i), TableState.readLong(entries.arena(), at), aggregate));
+            }
+        }
+    }
+
+    /**
+     * Updates the windows of a record whose left window begins at 0 or later. Visits the existing windows from the
+     * latest to the earliest one. The last one visited gives the timestamp of the previous record.
+     */
+    private void processUsual(Row in) {
+        ExistingWindow left = null;
+        ExistingWindow right = null;
+        boolean isLeftThere = false;
+        boolean isRightThere = false;
+        long previousMs = TaskProgress.NONE;
+        find(Math.max(0, timestampMs - 2 * differenceMs));
+        for (int i = found.size() - 1; i >= 0; i--) {
+            ExistingWindow window = found.get(i);
+            long endMs = window.startMs() + differenceMs;
+            starts.add(window.startMs());
+            if (window.startMs() == timestampMs + 1) {
+                isRightThere = true;
+            } else if (endMs > timestampMs) {
+                right = right == null ? window : right;
+                update(window.startMs(), window, in);
+            } else if (endMs == timestampMs) {
+                isLeftThere = true;
+                update(window.startMs(), window, in);
+                if (window.latestMs() >= timestampMs) {
+                    // An earlier record with the same timestamp has already created all windows.
+                    return;
+                }
+                previousMs = window.latestMs();
+            } else {
+                left = window;
+                previousMs = window.latestMs();
+                break;
+            }
+        }
+        beginRightOf(previousMs, true, in);
+        if (!isLeftThere) {
+            boolean holdsPrevious = previousMs != TaskProgress.NONE && timestampMs - differenceMs <= previousMs;
+            Object aggregate = left != null && holdsPrevious
+                    ? left.aggregate()
+                    : folding.initial().get();
+            update(timestampMs - differenceMs, aggregate, timestampMs, in);
+        }
+        if (!isRightThere) {
+            beginRight(right, in);
+        }
+    }
+
+    /**
+     * Updates the windows of a record whose left window would begin before time 0. A single window that begins at 0
+     * replaces the left windows of all such records.
+     */
+    private void processEarly(Row in) {
+        ExistingWindow first = null;
+        ExistingWindow right = null;
+        boolean isRightThere = false;
+        long previousMs = TaskProgress.NONE;
+        find(0);
+        for (ExistingWindow window : found) {
+            starts.add(window.startMs());
+            if (window.startMs() == 0) {
+                first = window;
+                previousMs = window.latestMs() < timestampMs ? window.latestMs() : TaskProgress.NONE;
+            } else if (window.startMs() <= timestampMs) {
+                right = window;
+                update(window.startMs(), window, in);
+            } else {
+                isRightThere = true;
+            }
+        }
+        if (right == null && first != null && first.latestMs() > timestampMs) {
+            right = first;
+        }
+        if (!isRightThere) {
+            beginRight(right, in);
+        }
+        beginRightOf(previousMs, false, in);
+        if (first == null) {
+            update(0, folding.initial().get(), timestampMs, in);
+        } else {
+            update(0, first, in);
+        }
+    }
+
+    /**
+     * Creates the right window of the previous record, if it does not exist yet. The current record is the first one in
+     * it.
+     */
+    private void beginRightOf(long previousMs, boolean isNearNeeded, Row in) {
+        if (previousMs == TaskProgress.NONE || starts.contains(previousMs + 1)) {
+            return;
+        }
+        if (!isNearNeeded || previousMs + 1 + differenceMs >= timestampMs) {
+            update(previousMs + 1, folding.initial().get(), timestampMs, in);
+        }
+    }
+
+    /**
+     * Creates the right window of the current record, if later records exist. It has the same records as {@code later},
+     * which contains the current record and later ones.
+     */
+    private void beginRight(@Nullable ExistingWindow later, Row in) {
+        if (later != null && later.latestMs() > timestampMs) {
+            put(timestampMs + 1, later.aggregate(), Field.NULL, later.latestMs(), in);
+        }
+    }
+
+    private void update(long startMs, ExistingWindow window, Row in) {
+        update(startMs, window.aggregate(), window.latestMs(), in);
+    }
+
+    private void update(long startMs, @Nullable Object aggregate, long latestMs, Row in) {
+        if (startMs + differenceMs < closedBeforeMs) {
+            late.addMissedWindow(startMs, startMs + differenceMs);
+            return;
+        }
+        isTaken = true;
+        Object key = in.key().get();
+        if (key == null) {
+            throw new IllegalStateException("Expected a key, but it is null");
+        }
+        Object next = folding.fold().apply(key, in.value().get(), aggregate);
+        Field old = table.oldValue(slot(startMs), aggregate);
+        put(startMs, next, old, aggregate == null ? timestampMs : Math.max(timestampMs, latestMs), in);
+    }
+
+    private int slot(long startMs) {
+        int slot = store.slot(keyBytes, 0, keyBytes.length, startMs);
+        if (slot < 0) {
+            throw new IllegalStateException("Expected store " + table.store().name()
+                    + " to retain open windows, but the window that starts at " + startMs
+                    + " has already expired at stream time " + streamTimeMs);
+        }
+        table.store().load();
+        return slot;
+    }
+
+    private void put(long startMs, @Nullable Object aggregate, Field old, long latestMs, Row in) {
+        int slot = slot(startMs);
+        table.put(slot, aggregate, latestMs);
+        table.changed(slot, in, null, aggregate, old, latestMs);
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs);
+        // The store may delete closed windows only after their results have been forwarded.
+        store.advance(streamTimeMs);
+
+        return hasForwarded;
+    }
+
+    @Override
+    public boolean endInput() {
+        long latestMs = store.latestStartMs();
+        return latestMs >= 0 && (onWatermark(latestMs + differenceMs + graceMs + 1) | store.storeStreamTime());
+    }
+
+    @Override
+    public void flush() {
+        if (taskProgress.usesWatermarks()) {
+            store.storeStreamTime();
+        }
+        table.flush();
+    }
+}

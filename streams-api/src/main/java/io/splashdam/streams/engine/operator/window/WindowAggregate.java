@@ -1,0 +1,172 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.LateRecords;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.Count;
+import io.splashdam.streams.engine.operator.table.TableState;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.WindowStore;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Window;
+import io.splashdam.streams.kstream.Windows;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates the records of each key and window into one value. If the user's function returns null, the value is
+ * deleted.
+ */
+public final class WindowAggregate implements Operator {
+    private final WindowedTable table;
+    private final WindowSlots slots;
+    private final TaskProgress taskProgress;
+    private final Runnable countDropped;
+
+    /** Null if the records are counted, for which neither keys nor values are deserialized. */
+    private final @Nullable Folding folding;
+
+    private final @Nullable ClosedWindowEmitter closed;
+
+    /**
+     * Represents the user's function. Returns the new aggregate after one more record. {@code value} may be null;
+     * {@code aggregate} is null if there is none yet.
+     */
+    @FunctionalInterface
+    public interface Fold {
+        /** Returns the new aggregate, or null to delete it. */
+        @Nullable
+        Object apply(Object key, @Nullable Object value, @Nullable Object aggregate);
+    }
+
+    private WindowAggregate(
+            OperatorContext context,
+            AggregateStore store,
+            Windows<?> windows,
+            WindowedChanges changes,
+            @Nullable Folding folding) {
+        Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
+        Codec<?> values = context.valueCodec(store.name(), store.valueSerde());
+        this.table =
+                new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
+        WindowStore windowed = new WindowStore(table.store());
+        this.taskProgress = context.progress();
+        this.countDropped = context.dropCounter();
+        this.slots = new WindowSlots(
+                windows, windowed, table, taskProgress, LateRecords.of(context, changes.isLateForwarded()));
+        this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, (TimeWindows) windows) : null;
+        this.folding = folding;
+    }
+
+    /**
+     * Holds the user's functions.
+     *
+     * @param initial returns the aggregate of a window without records; returns null if {@code fold} creates the first
+     *     aggregate
+     */
+    public record Folding(Supplier<@Nullable Object> initial, Fold fold) {}
+
+    /** Returns a factory for an operator that keeps its windows in {@code store}. */
+    public static OperatorFactory of(
+            AggregateStore store, Windows<?> windows, WindowedChanges changes, Folding folding) {
+        return context -> new WindowAggregate(context, store, windows, changes, folding);
+    }
+
+    /** Returns a factory for an operator that counts records in {@code store}, whose values have the serde of longs. */
+    public static OperatorFactory counting(AggregateStore store, Windows<?> windows, WindowedChanges changes) {
+        return new OperatorFactory() {
+            @Override
+            public Operator create(OperatorContext context) {
+                return new WindowAggregate(context, store, windows, changes, null);
+            }
+
+            @Override
+            public boolean ignoresValues() {
+                return !changes.isLateForwarded();
+            }
+
+            @Override
+            public boolean runsUserCode() {
+                return false;
+            }
+        };
+    }
+
+    @Override
+    public void process(Row in) {
+        if (in.key().isNull()) {
+            countDropped.run();
+            return;
+        }
+        slots.advance(in);
+        if (closed == null) {
+            aggregate(in);
+        } else {
+            closed.emitAfter(() -> aggregate(in), slots.closedUpToMs(), in);
+        }
+    }
+
+    private void aggregate(Row in) {
+        int count = slots.find(in);
+        for (int i = 0; i < count; i++) {
+            update(in, slots.slot(i), slots.ownWindow(i));
+        }
+    }
+
+    @Override
+    public void readAhead(NextKeys keys) {
+        slots.readAhead(keys);
+    }
+
+    private void update(Row in, int slot, @Nullable Window own) {
+        KeyValueStore store = table.store();
+        long timestampMs = in.timestampMs();
+        if (store.isPresent(slot)) {
+            timestampMs = Math.max(timestampMs, TableState.readLong(store.arena(), store.valueAt(slot)));
+        }
+        Field old;
+        Object next;
+        if (folding == null) {
+            old = table.oldValue(slot, 0L);
+            next = Count.count(store, slot) + 1;
+        } else {
+            Object stored = table.value(slot);
+            Object aggregate = stored != null ? stored : folding.initial().get();
+            old = table.oldValue(slot, aggregate);
+            next = folding.fold()
+                    .apply(Objects.requireNonNull(in.key().get()), in.value().get(), aggregate);
+        }
+        table.put(slot, next, timestampMs);
+        table.changed(slot, in, own, next, old, timestampMs);
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs) {
+        slots.onWatermark(watermarkMs);
+        return slots.closeWindows(closed);
+    }
+
+    @Override
+    public boolean endInput() {
+        if (!slots.endInput()) {
+            return false;
+        }
+        boolean hasForwarded = slots.closeWindows(closed);
+        return slots.writeTime() | hasForwarded;
+    }
+
+    @Override
+    public void flush() {
+        slots.keepTime();
+        table.flush();
+    }
+}

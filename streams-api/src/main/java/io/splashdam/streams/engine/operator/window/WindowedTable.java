@@ -1,0 +1,258 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.CachedChanges;
+import io.splashdam.streams.engine.operator.table.TableState;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.time.Emit;
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
+import io.splashdam.streams.kstream.Window;
+import io.splashdam.streams.kstream.Windowed;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards the changes of a windowed aggregation. Each slot of the store becomes a record with the windowed key.
+ *
+ * <pre>
+ *   slot    [ segment:8 | key start:8 | sequence:4 ]  →  key of the record: key start:8
+ *           [ segment:8 | key end:8 start:8 ]         →                     key end:8 start:8
+ * </pre>
+ *
+ * <p>Owned by the task's thread.
+ */
+final class WindowedTable {
+    private final KeyValueStore store;
+    private final Codec<?> keySerde;
+    private final Codec<?> windowedSerde;
+    private final Codec<?> valueSerde;
+    private final Output output;
+    private final TaskProgress progress;
+    private final boolean isCaching;
+    private final boolean isOnClose;
+    private final boolean mayKeepExpired;
+    private final boolean isOldValueSent;
+    private final int keyFrontBytes;
+    private final int keyBackBytes;
+    private final int valueFrontBytes;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final CachedChanges cached;
+    private final Row flushed = Row.reusable();
+
+    /**
+     * Creates the table for the store that {@code spec} names.
+     *
+     * @param keySerde the serde of the keys without their windows
+     * @param windowedSerde the serde of the windowed keys, used for the forwarded records
+     */
+    WindowedTable(
+            OperatorContext context,
+            AggregateStore spec,
+            Codec<?> keySerde,
+            Codec<?> windowedSerde,
+            Codec<?> valueSerde,
+            WindowedChanges changes) {
+        this.store = context.store(spec.name());
+        this.keySerde = keySerde;
+        this.windowedSerde = windowedSerde;
+        this.valueSerde = valueSerde;
+        this.output = context.output();
+        this.progress = context.progress();
+        this.cached = CachedChanges.of(context, store);
+        this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
+        this.isCaching = isOnClose || (context.isCaching() && spec.isCached());
+        context.declareTable(spec.name(), isCaching && !isOnClose);
+        this.isOldValueSent = changes.requirements().isOldValueRequired();
+        if (isCaching && isOldValueSent && !isOnClose) {
+            store.keepCommittedValues();
+        }
+        // With watermarks, closed sessions must stay closed.
+        this.mayKeepExpired = context.isCaching() && spec.isCached() && !progress.usesWatermarks();
+        if (!isOnClose) {
+            keepExpired();
+        }
+        StoreShape shape = store.spec().shape();
+        this.keyFrontBytes = shape.prefixBytes();
+        this.keyBackBytes = shape.kind() == StoreShape.Kind.WINDOW ? Integer.BYTES : 0;
+        this.valueFrontBytes = store.spec().layout().prefixBytes();
+    }
+
+    /** Keeps expired windows if the store has a cache (ADR 66). Of the final results, only time windows have one. */
+    void keepExpired() {
+        if (mayKeepExpired) {
+            store.keepExpired();
+        }
+    }
+
+    KeyValueStore store() {
+        return store;
+    }
+
+    /** Returns the serialized key of a row, which must have one. It is valid until the next call. */
+    Field key(Row in) {
+        return in.key().serialized(keySerde, key);
+    }
+
+    /** Returns true if announced keys are those of this table, and have their timestamps. */
+    boolean canReadAhead(NextKeys keys) {
+        return keys.hasTimestamps() && keys.areKeysOf(store, keySerde);
+    }
+
+    /** Returns the value of a loaded slot as an object, or null if it has none. */
+    @Nullable
+    Object value(int slot) {
+        return store.isPresent(slot)
+                ? valueSerde.deserialize(
+                        store.arena(), store.valueAt(slot) + valueFrontBytes, store.valueLength(slot) - valueFrontBytes)
+                : null;
+    }
+
+    /** Sets the value of a slot, or deletes it if {@code next} is null. Sessions are stored without a timestamp. */
+    void put(int slot, @Nullable Object next, long timestampMs) {
+        if (next == null) {
+            store.delete(slot);
+            return;
+        }
+        value.clear();
+        if (valueFrontBytes > 0) {
+            value.writeLong(timestampMs);
+        }
+        SerdeMismatch.write(valueSerde, next, value);
+        store.put(slot, value.array(), 0, value.size());
+    }
+
+    /**
+     * Returns a copy of a slot's value as the old value of its next change. Copies nothing if that is not needed.
+     *
+     * @param initial the old value if the slot has none
+     */
+    Field oldValue(int slot, @Nullable Object initial) {
+        if (!isOldValueSent || isCaching) {
+            return Field.NULL;
+        }
+        return store.isPresent(slot) || initial == null
+                ? copyOfValue(slot)
+                : Field.of(Field.of(initial).toArray(valueSerde, value), valueSerde);
+    }
+
+    /**
+     * Forwards the new value of a slot, unless only the last value of each commit or the final one is forwarded.
+     *
+     * @param own the window if the application has defined it, because it cannot be read from the key's bytes
+     */
+    void changed(int slot, Row in, @Nullable Window own, @Nullable Object next, Field old, long timestampMs) {
+        if (!isCaching) {
+            Field windowed = own == null
+                    ? copyOfKey(slot)
+                    : Field.of(new Windowed<>(Objects.requireNonNull(in.key().get()), own));
+            forward(windowed, Field.of(next), old, timestampMs, in.headers(), in.origin());
+        } else if (!isOnClose) {
+            cached.onWrite(slot, in);
+            if (next == null) {
+                cached.onDeletion(slot, in.timestampMs());
+            }
+        }
+    }
+
+    /** Like {@link #changed}, for a session. As in Kafka Streams, it has headers only if it comes from the cache. */
+    void sessionChanged(int slot, Row in, @Nullable Object next, Field old, long endMs) {
+        if (!isCaching) {
+            forward(copyOfKey(slot), Field.of(next), old, endMs, List.of(), in.origin());
+        } else if (!isOnClose) {
+            cached.onWrite(slot, in);
+        }
+    }
+
+    /**
+     * Forwards the result of a window that has closed.
+     *
+     * @param storedKey the key as it is in the store
+     * @param stored the value as it is in the store
+     */
+    void emitFinal(byte[] storedKey, byte[] stored, long timestampMs, @Nullable Origin origin, List<Header> headers) {
+        forward(
+                Field.of(storedKey, keyFrontBytes, storedKey.length - keyFrontBytes - keyBackBytes, windowedSerde),
+                Field.of(stored, valueFrontBytes, stored.length - valueFrontBytes, valueSerde),
+                Field.NULL,
+                timestampMs,
+                headers,
+                origin);
+    }
+
+    private void forward(
+            Field windowed, Field next, Field old, long timestampMs, List<Header> headers, @Nullable Origin origin) {
+        output.forward(new Row(windowed, next, isOldValueSent ? old : null, timestampMs, headers, origin, false));
+    }
+
+    boolean isOnClose() {
+        return isOnClose;
+    }
+
+    /** Forwards the cached changes. */
+    void flush() {
+        if (isCaching && !isOnClose) {
+            cached.flush(this::forwardCached);
+        }
+    }
+
+    private void forwardCached(int slot, @Nullable Origin origin, List<Header> headers) {
+        // A negative first byte marks an entry that holds a time, not a window.
+        boolean isWindow = store.arena()[store.keyAt(slot)] >= 0;
+        if (isWindow && (store.isPresent(slot) || store.wasPresent(slot))) {
+            int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
+            flushed.key().wrap(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
+            flushed.reuse(timeMs(slot), headers, origin);
+            TableState.forwardCached(flushed, store, slot, valueSerde, isOldValueSent, output);
+        }
+    }
+
+    private Field copyOfKey(int slot) {
+        int length = store.keyLength(slot) - keyFrontBytes - keyBackBytes;
+        return Field.copyOf(store.arena(), store.keyAt(slot) + keyFrontBytes, length, windowedSerde);
+    }
+
+    /** Reads a {@linkplain #copyOfValue copy} again, because a function may have changed its object. */
+    @Nullable
+    Object valueAsStored(Field copy) {
+        return Field.of(copy.copyOfBytes(), valueSerde).get();
+    }
+
+    /** Returns a copy of the value of a loaded slot. */
+    Field copyOfValue(int slot) {
+        int length = store.valueLength(slot) - valueFrontBytes;
+        return Field.copyOf(store.arena(), store.valueAt(slot) + valueFrontBytes, length, valueSerde);
+    }
+
+    /**
+     * Returns the timestamp of a slot's value, or that of the record that has deleted it. A session has the time of its
+     * end.
+     */
+    private long timeMs(int slot) {
+        if (store.isPresent(slot) && store.spec().layout().hasTimestamp()) {
+            return TableState.readLong(store.arena(), store.valueAt(slot));
+        }
+        long windowMs = store.spec()
+                .shape()
+                .timeMs(store.arena(), store.keyAt(slot) + keyFrontBytes, store.keyLength(slot) - keyFrontBytes);
+        return store.isPresent(slot) ? windowMs : cached.deletedAtMs(slot, windowMs);
+    }
+
+    EmittedTime emittedTime(LongSupplier readStored, LongConsumer writeStored) {
+        return new EmittedTime(progress, store.name(), readStored, writeStored);
+    }
+}

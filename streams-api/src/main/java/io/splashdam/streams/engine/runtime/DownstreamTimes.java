@@ -1,0 +1,88 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.task.Task;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Keeps the stream time of the tasks behind a repartitioning in memory across restarts. These tasks have no offsets, so
+ * each of them uses the metadata of one input of the engine (ADR 50).
+ *
+ * <p>Owned by the stream thread.
+ */
+final class DownstreamTimes {
+    /** Marks the entries that are not the times of stores, whose names cannot contain it. */
+    static final String PREFIX = "@";
+
+    /** More would not fit into the default of {@code offset.metadata.max.bytes}. */
+    private static final int MAX_TASKS_PER_OFFSET = 100;
+
+    private final Map<String, Task> tasks = new TreeMap<>();
+    private final Map<TopicPartition, Carrier> carriers = new HashMap<>();
+
+    /** An input whose metadata holds the times of some tasks. */
+    private static final class Carrier {
+        final Map<String, Task> tasks = new HashMap<>();
+        final Map<String, Long> timesMs = new TreeMap<>();
+        long nextOffset;
+    }
+
+    void add(Task task) {
+        tasks.put(PREFIX + task.id(), task);
+    }
+
+    /** Passes the times in the metadata of an offset to their tasks, and returns the rest of it. */
+    CommitMetadata resume(CommitMetadata committed) {
+        Map<String, Long> ofStores = new TreeMap<>();
+        committed.emittedMs().forEach((name, timeMs) -> {
+            Task task = tasks.get(name);
+            if (task != null) {
+                task.resumeStreamTime(timeMs);
+            } else if (!name.startsWith(PREFIX)) {
+                ofStores.put(name, timeMs);
+            }
+        });
+        return new CommitMetadata(committed.partitionTimeMs(), ofStores);
+    }
+
+    /** Distributes the tasks over the inputs, which are read from these offsets. */
+    void start(Map<TopicPartition, Long> offsets) {
+        List<TopicPartition> inputs = List.copyOf(offsets.keySet());
+        List<String> names = List.copyOf(tasks.keySet());
+        for (int i = 0; i < Math.min(names.size(), inputs.size() * MAX_TASKS_PER_OFFSET); i++) {
+            TopicPartition input = inputs.get(i % inputs.size());
+            Carrier carrier = carriers.computeIfAbsent(input, any -> new Carrier());
+            carrier.tasks.put(names.get(i), tasks.get(names.get(i)));
+            carrier.nextOffset = offsets.getOrDefault(input, 0L);
+        }
+    }
+
+    /** Adds to the offsets of a commit the unchanged ones whose metadata has changed. */
+    void addOffsets(Map<TopicPartition, Long> nextOffsets) {
+        carriers.forEach((input, carrier) -> {
+            carrier.nextOffset = nextOffsets.getOrDefault(input, carrier.nextOffset);
+            carrier.tasks.forEach((name, task) -> {
+                Long timeMs = task.streamTimeMs();
+                if (timeMs != TaskProgress.NONE && !timeMs.equals(carrier.timesMs.put(name, timeMs))) {
+                    nextOffsets.put(input, carrier.nextOffset);
+                }
+            });
+        });
+    }
+
+    /** Returns the metadata of an input together with the times that {@link #addOffsets} has found. */
+    CommitMetadata addTimes(TopicPartition input, CommitMetadata own) {
+        Carrier carrier = carriers.get(input);
+        if (carrier == null) {
+            return own;
+        }
+        Map<String, Long> timesMs = new TreeMap<>(own.emittedMs());
+        timesMs.putAll(carrier.timesMs);
+        return new CommitMetadata(own.partitionTimeMs(), timesMs);
+    }
+}

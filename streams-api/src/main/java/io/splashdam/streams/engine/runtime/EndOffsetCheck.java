@@ -1,0 +1,50 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks whether a group has processed and committed all records that existed when this object was created. This
+ * includes records of transactions that were still open, because a producer may learn of its commit before the records
+ * become readable. Owned by the calling thread.
+ */
+public final class EndOffsetCheck {
+    private final String group;
+    private final LogClient logClient;
+    private final Map<TopicPartition, Long> ends;
+
+    /** Reads the current log end offsets of all partitions of the topics. */
+    public EndOffsetCheck(String group, Collection<String> topics, LogClient logClient) {
+        this.group = group;
+        this.logClient = logClient;
+        Set<TopicPartition> partitions = new HashSet<>();
+        for (String topic : topics) {
+            for (int i = 0; i < logClient.partitionCount(topic); i++) {
+                partitions.add(new TopicPartition(topic, i));
+            }
+        }
+        ends = logClient.logEndOffsets(partitions);
+    }
+
+    /** Returns true if the group has committed all these records. */
+    public boolean isCommitted() {
+        Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(group);
+        return ends.entrySet().stream().allMatch(end -> isReached(end.getKey(), end.getValue(), committed));
+    }
+
+    private boolean isReached(TopicPartition partition, long end, Map<TopicPartition, Long> committed) {
+        Long offset = committed.get(partition);
+        if (offset == null) {
+            return end <= logClient.beginningOffset(partition);
+        }
+        // An offset beyond the end of the log has yet to be reset.
+        return offset == end || offset > end && offset <= logEndOffset(partition);
+    }
+
+    private long logEndOffset(TopicPartition partition) {
+        return logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+    }
+}

@@ -1,0 +1,608 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the tasks of the sub-topologies that commit together. The engine has no thread and no clock of its own: its
+ * methods are called by a {@link StreamThread}, which passes the current time.
+ *
+ * <p>Owned by one thread. After any exception the engine must be closed. Uncommitted work is then lost; committed work
+ * is not affected.
+ */
+public final class Engine implements AutoCloseable {
+    /** How long the results of workers are processed before the engine closes. They are limited to a fraction of it. */
+    private static final long MAX_FINISH_MS = 5_000;
+
+    private final TaskPlan taskPlan;
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final OutputTransaction transaction;
+    private final StoreOpener stores;
+    private final TaskStores taskStores;
+    private final StartOffsets startOffsets;
+    private final RepartitionPurge repartitionPurge;
+
+    private final TaskRunner taskRunner;
+    private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
+    private final CommitCycle commitCycle;
+    private volatile long unflushedChanges;
+    private boolean hasCommitted;
+    private boolean isOutdated;
+    /**
+     * The next offsets of a group member's partitions. Every commit of a member contains at least these, so that the
+     * group coordinator can reject the commit of a former member.
+     */
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+    /**
+     * The start offsets of a group that has no committed offsets. The first commit contains them, because an
+     * application that has data in its stores but no committed offsets is not allowed to start again.
+     */
+    private final Map<TopicPartition, Long> initialOffsets = new HashMap<>();
+
+    /** The changelog positions of the stores when they were last written to their backends. */
+    private volatile Map<TaskId, Long> writtenPositions = Map.of();
+
+    /** The running tasks, for other threads. */
+    private volatile Map<TaskId, Task> running = Map.of();
+
+    private final InputOffsets inputOffsets = new InputOffsets();
+
+    /** Creates an engine that obtains its transaction from the log client. */
+    public Engine(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            StoreOpener stores) {
+        this(
+                topology,
+                taskPlan,
+                config,
+                logClient,
+                stores,
+                logClient.transaction(config.applicationId(), config.taskGroup(), config.guarantee()));
+    }
+
+    /** Creates an engine that writes to the given transaction, for example that of a group member. */
+    public Engine(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            StoreOpener stores,
+            OutputTransaction transaction) {
+
+        this.taskPlan = taskPlan;
+        this.config = config;
+        this.logClient = logClient;
+        this.transaction = transaction;
+        this.stores = stores;
+        this.taskStores = new TaskStores(taskPlan, config, logClient, stores);
+        this.startOffsets = new StartOffsets(topology, config, logClient);
+        this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
+        this.taskRunner = new TaskRunner(topology, taskPlan, config, logClient, transaction, stores);
+        this.commitCycle = new CommitCycle(transaction, config::changelogTopic, taskRunner::commitMetadata);
+    }
+
+    /** Creates all tasks of a group of sub-topologies; see {@link #start(List, IntPredicate)}. */
+    public Map<TopicPartition, Long> start(List<SubTopology> group) {
+        return start(group, partition -> true);
+    }
+
+    /**
+     * Creates the tasks of a group of sub-topologies and restores their stores.
+     *
+     * @param group sub-topologies in the order of {@link TaskPlan#groups}
+     * @param isAssigned selects the partitions whose tasks are created; must select all if records are exchanged in memory
+     *     between sub-topologies
+     * @return the offsets from which the source partitions have to be read
+     */
+    public Map<TopicPartition, Long> start(List<SubTopology> group, IntPredicate isAssigned) {
+        stores.awaitGlobalStores();
+        transaction.open();
+        long statefulTasks = group.stream()
+                .filter(part -> !part.stores().isEmpty())
+                .mapToLong(part -> partitions(part, isAssigned).count())
+                .sum();
+        long cacheBytes = taskStores.cacheBytes(statefulTasks);
+        taskRunner.addLocalPartitions(group);
+        for (int i = group.size() - 1; i >= 0; i--) {
+            SubTopology part = group.get(i);
+            taskStores.createChangelogs(part);
+            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cacheBytes));
+        }
+        List<Task> upstreamFirst = new ArrayList<>();
+        for (SubTopology part : group) {
+            partitions(part, isAssigned)
+                    .forEach(partition -> upstreamFirst.add(taskRunner.task(new TaskId(part.id(), partition))));
+        }
+        run(upstreamFirst);
+        Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
+        committed.forEach(taskRunner::onStarted);
+        inputOffsets.onCommitted(committed);
+        taskRunner.resume();
+        startOffsets.checkCommitted(taskRunner.inputs(), committed, taskRunner.tasks());
+        Map<TopicPartition, Long> start = startOffsets.of(taskRunner.inputs(), committed, taskRunner.nowMs());
+        if (start.keySet().stream().noneMatch(committed::containsKey)) {
+            initialOffsets.putAll(start);
+        }
+        taskRunner.downstreamTimes().start(start);
+        return start;
+    }
+
+    /**
+     * Lets up to {@code count} more threads run the stateless tasks before a repartitioning in memory (ADR 57). Must be
+     * called directly after {@link #start}.
+     */
+    public void startWorkers(int count) {
+        taskRunner.startWorkers(count);
+    }
+
+    /** Waits until the workers have ended. Only the records that they have computed can then be processed. */
+    public void stopWorkers() {
+        taskRunner.flow().stopWorkers();
+    }
+
+    /**
+     * Stops the workers, and processes what they have computed, so that no function is called again for these records.
+     * If the downstream functions have become too slow for that, the rest is left to the next run, as after a crash.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    void finishWorkers() {
+        stopWorkers();
+        long endMs = taskRunner.turn().nowMs() + MAX_FINISH_MS;
+        while (hasNext() && taskRunner.turn().nowMs() < endMs) {
+            processTurn();
+            if (pressure() != CommitSchedule.Pressure.NONE || hasPendingAsyncCalls()) {
+                commit();
+            }
+        }
+    }
+
+    /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
+    void open() {
+        stores.awaitGlobalStores();
+        transaction.open();
+    }
+
+    /** Adds a restored task and starts it. The engine closes its stores, also after a failure. */
+    void add(SubTopology part, RestoredTask restored) {
+        StateStores opened = restored.stores();
+        try {
+            finishCommit();
+            taskRunner.build(part, restored.id().partition(), opened);
+        } finally {
+            if (opened != null && !taskRunner.has(restored.id())) {
+                opened.close();
+            }
+        }
+        restored.committed().forEach(taskRunner::onStarted);
+        inputOffsets.onCommitted(restored.committed());
+        taskRunner.resume();
+        positions.putAll(restored.offsets());
+        unflushedChanges += restored.replayed();
+        runByIds();
+    }
+
+    /** Closes and removes a task. It must not have uncommitted work. */
+    void remove(TaskId id) {
+        finishCommit();
+        Task task = taskRunner.task(id);
+        StateStores opened = task.stores();
+        taskRunner.remove(task).forEach(positions::remove);
+        runByIds();
+        if (opened != null) {
+            long position;
+            try (task) {
+                opened.write(taskRunner.nowMs());
+                position = TaskStores.position(opened);
+            }
+            stores.onPositionStored(id, position);
+        } else {
+            task.close();
+        }
+    }
+
+    /**
+     * Lets the source that reads a partition read the same partition of another topic. The caller has to order the
+     * records of that task from now on, as a test driver does.
+     */
+    public void addInput(TopicPartition known, String topic) {
+        taskRunner.addInput(known, topic);
+    }
+
+    private void runByIds() {
+        run(taskRunner.tasks().stream().sorted(Comparator.comparing(Task::id)).toList());
+    }
+
+    private void run(List<Task> upstreamFirst) {
+        taskRunner.setTaskOrder(upstreamFirst);
+        commitCycle.tasks(upstreamFirst, taskRunner::drain);
+        running = upstreamFirst.stream().collect(Collectors.toUnmodifiableMap(Task::id, task -> task));
+    }
+
+    /**
+     * Returns the tasks that hold records back because of {@code max.task.idle.ms}, and since when. May be called by any
+     * thread.
+     */
+    public Map<TaskId, Long> idlingSinceMs() {
+        return taskRunner.idlingSinceMs();
+    }
+
+    /** Returns the ids of the running tasks. May be called by any thread. */
+    public Set<TaskId> taskIds() {
+        return running.keySet();
+    }
+
+    /** Returns the offsets that have been read and committed. May be called by any thread. */
+    public InputOffsets inputOffsets() {
+        return inputOffsets;
+    }
+
+    private IntStream partitions(SubTopology part, IntPredicate isAssigned) {
+        return IntStream.range(0, taskPlan.partitions().getOrDefault(part.id(), 0))
+                .filter(isAssigned);
+    }
+
+    private void buildRestored(SubTopology part, int partition, long cacheBytes) {
+        StateStores opened = taskStores.open(part, partition, cacheBytes);
+        try {
+            if (opened != null) {
+                // Only this thread writes the field, so the increment need not be atomic.
+                unflushedChanges += taskStores.restore(
+                        part,
+                        partition,
+                        opened,
+                        taskRunner.nowMs(),
+                        () -> logClient.committedOffsets(config.applicationId()),
+                        () -> false);
+            }
+            taskRunner.build(part, partition, opened);
+        } catch (RuntimeException e) {
+            if (opened != null && !taskRunner.has(new TaskId(part.id(), partition))) {
+                opened.close();
+            }
+            throw e;
+        }
+    }
+
+    /** Adds a copy of a batch to the queue of its partition. */
+    public void add(SourceBatch batch) {
+        inputOffsets.onRead(batch);
+        taskRunner.flow().add(batch);
+    }
+
+    /** Returns true if records have been added and not processed. */
+    boolean hasQueued() {
+        return taskRunner.flow().hasQueued();
+    }
+
+    /** Returns true if {@link #processTurn} would process a record. */
+    boolean hasNext() {
+        return taskRunner.hasNext();
+    }
+
+    /**
+     * Processes queued records for a short time, the oldest first. Returns their number.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public int processTurn() {
+        return taskRunner.processTurn();
+    }
+
+    /**
+     * Processes all records of a batch. This is for callers without a {@link StreamThread}, such as test drivers.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public void process(SourceBatch batch) {
+        add(batch);
+        processQueued();
+    }
+
+    /** Processes all queued records like {@link #process}. */
+    public void processQueued() {
+        while (hasQueued()) {
+            if (processTurn() == 0 && hasQueued()) {
+                // The records wait for asynchronous calls or for a worker.
+                taskRunner.turn().await(taskRunner.turn().nowMs() + Math.min(asyncDueInMs(), Turn.DURATION_MS));
+                forwardAsyncResults();
+            }
+        }
+    }
+
+    /**
+     * Notifies an operator in all tasks that the input has ended, and commits the results.
+     *
+     * @return true if anything has changed
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public boolean endInput(int subTopology, String node) {
+        commitIfNeeded();
+        boolean hasChanged = taskRunner.endInput(subTopology, node);
+        commitIfNeeded();
+        return hasChanged;
+    }
+
+    /** Commits if there is something to commit, and waits for a pending commit otherwise. */
+    void commitIfNeeded() {
+        if (taskRunner.hasUncommitted()) {
+            commit();
+        } else {
+            finishCommit();
+        }
+    }
+
+    /**
+     * Connects the engine to its thread. Must be called before the first task is created.
+     *
+     * @param source reports whether a partition has been read to its end, and is woken up when there are results of
+     *     asynchronous calls or workers
+     * @param cacheLimit limits the changes that caches hold until a commit
+     */
+    void attach(RecordSource source, WorkLimit cacheLimit) {
+        taskRunner.attach(source, cacheLimit);
+        source.setOutOfRangePolicy(startOffsets.outOfRange(taskRunner::nowMs, () -> isOutdated = true));
+    }
+
+    /** Returns true if a source topic has been created again, so that a new engine has to continue after a commit. */
+    boolean isOutdated() {
+        return isOutdated;
+    }
+
+    /**
+     * Returns how long the flush of a commit may take, in milliseconds: a quarter of a transaction's timeout. Without
+     * transactions, the commit interval is allowed too.
+     */
+    long flushBudgetMs(long commitIntervalMs) {
+        long partMs = logClient.transactionTimeoutMs() / 4;
+        return config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE ? partMs : Math.max(partMs, commitIntervalMs);
+    }
+
+    /**
+     * Sets the wall-clock time and runs the punctuations that are due. The time does not change between two calls. Must
+     * also be called before {@link #start}.
+     *
+     * @return true if a punctuator was called
+     * @throws ProcessingFailure if the user's code throws an exception
+     */
+    public boolean punctuate(long nowMs) {
+        return taskRunner.punctuate(nowMs);
+    }
+
+    /**
+     * Forwards the results of completed asynchronous calls.
+     *
+     * @throws ProcessingFailure if such a call has failed, or the user's code throws an exception
+     */
+    public void forwardAsyncResults() {
+        taskRunner.forwardAsyncResults();
+    }
+
+    /** Returns true while asynchronous calls are pending. A commit waits for them. */
+    public boolean hasPendingAsyncCalls() {
+        return !taskRunner.deferred().isEmpty();
+    }
+
+    /** Returns the time in milliseconds after which {@link #forwardAsyncResults} must be called at the latest. */
+    public long asyncDueInMs() {
+        return taskRunner.deferred().dueInMs();
+    }
+
+    /** Returns the partitions from which no more records should be read for now, because their queues are full. */
+    Set<TopicPartition> partitionsToPause() {
+        return taskRunner.flow().fullPartitions();
+    }
+
+    /** Returns true if there is something to commit. */
+    public boolean hasUncommitted() {
+        return taskRunner.hasUncommitted();
+    }
+
+    /** Returns whether a limit requires an early commit. */
+    CommitSchedule.Pressure pressure() {
+        if (taskRunner.flow().areStoresFull() || commitCycle.tasks().stream().anyMatch(Task::isCommitRequested)) {
+            return CommitSchedule.Pressure.COMMIT;
+        }
+        boolean isFull = transaction.bufferedBytes() > config.maxCommitBytes()
+                || taskRunner.turn().cacheRoom() <= 0;
+        return isFull ? CommitSchedule.Pressure.BEGIN_COMMIT : CommitSchedule.Pressure.NONE;
+    }
+
+    /**
+     * Commits everything and waits until the commit is durable.
+     *
+     * @throws ProcessingFailure if the user's code throws an exception while changes of tables are forwarded
+     */
+    public void commit() {
+        finishCommit();
+        beginCommit(() -> {});
+        finishCommit();
+    }
+
+    /**
+     * Begins to commit everything that has been processed, and returns before the commit is durable. A pending commit
+     * is completed first. Records that are processed from now on belong to the next commit. If this commit fails, they
+     * are lost as well.
+     *
+     * @param onCompletion called by any thread when {@link #finishCommit} no longer has to wait
+     * @throws ProcessingFailure if the user's code throws an exception while changes of tables are forwarded
+     */
+    public void beginCommit(Runnable onCompletion) {
+        finishCommit();
+        Map<TopicPartition, Long> nextOffsets = taskRunner.flow().nextOffsets();
+        try {
+            taskRunner.drainWithWatermarks();
+            taskRunner.turn().flush(commitCycle::flush);
+            boolean hasRead = !nextOffsets.isEmpty();
+            if (!hasRead) {
+                nextOffsets.putAll(positions);
+                nextOffsets.putAll(initialOffsets);
+            } else if (!positions.isEmpty()) {
+                positions.putAll(nextOffsets);
+            }
+            initialOffsets.clear();
+            taskRunner.downstreamTimes().addOffsets(nextOffsets);
+            unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
+        } catch (OperatorFailure e) {
+            throw ProcessingFailure.of(e, ProcessingFailure.IN_COMMIT);
+        }
+        committing.putAll(nextOffsets);
+        taskRunner.onCommitBegun();
+        if (commitCycle.isComplete() || commitCycle.isBlocking()) {
+            finishCommit();
+        }
+    }
+
+    /** Returns true from the beginning of a commit until {@link #finishCommit}. */
+    public boolean isCommitting() {
+        return commitCycle.isPending();
+    }
+
+    /** Returns true if a commit of this engine has succeeded. */
+    boolean hasCommitted() {
+        return hasCommitted;
+    }
+
+    /** Finishes a pending commit if that is possible without waiting. */
+    public void finishCommitIfComplete() {
+        if (commitCycle.isComplete()) {
+            finishCommit();
+        }
+    }
+
+    /** Waits until the pending commit is durable. Returns at once if there is none. */
+    public void finishCommit() {
+        if (commitCycle.isPending()) {
+            commitCycle.finish(taskRunner.nowMs());
+            repartitionPurge.committed(committing, taskRunner.nowMs());
+            inputOffsets.onCommitted(committing);
+            committing.clear();
+            hasCommitted = true;
+        }
+    }
+
+    /** Returns the partitions of a store that this engine has. */
+    public List<KeyValueStore> store(String name) {
+        return running.keySet().stream()
+                .map(TaskId::partition)
+                .distinct()
+                .sorted()
+                .map(partition -> store(name, partition))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /**
+     * Returns a partition of a store, or null if this engine does not have the task. May be called by any thread, which
+     * must then use {@link KeyValueStore#read}.
+     */
+    public @Nullable KeyValueStore store(String name, int partition) {
+        for (Task task : running.values()) {
+            StateStores opened = task.stores();
+            if (opened != null && task.id().partition() == partition) {
+                for (KeyValueStore store : opened.all()) {
+                    if (store.name().equals(name)) {
+                        return store;
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Returns the number of dropped records for each task since it was created, like Kafka Streams' metric {@code
+     * dropped-records-total}. May be called by any thread.
+     */
+    public Map<TaskId, Long> droppedCounts() {
+        return running.values().stream().collect(Collectors.toMap(Task::id, Task::droppedCount));
+    }
+
+    /** Returns the number of dropped records for each node that has dropped any. */
+    Map<String, Long> droppedByNode() {
+        Map<String, Long> byNode = new TreeMap<>();
+        running.values().forEach(task -> task.addDroppedTo(byNode));
+        return byNode;
+    }
+
+    /** Returns the sum of {@link #droppedCounts}. */
+    long droppedCount() {
+        return taskRunner.droppedCount();
+    }
+
+    /** Commits, and writes the changes that the stores hold on the heap to their backends. */
+    public void writeStores() {
+        finishCommit();
+        if (taskRunner.hasUncommitted()) {
+            commit();
+        }
+        Map<TaskId, Long> now = new HashMap<>();
+        for (Task task : commitCycle.tasks()) {
+            StateStores opened = task.stores();
+            if (opened != null) {
+                opened.write(taskRunner.nowMs());
+                now.put(task.id(), TaskStores.position(opened));
+            }
+        }
+        writtenPositions = now;
+        unflushedChanges = 0;
+    }
+
+    /**
+     * Returns the number of changes that would have to be replayed from changelogs after a crash. May be called by any
+     * thread.
+     */
+    public long unflushedChanges() {
+        return unflushedChanges;
+    }
+
+    /**
+     * Makes the changes of the last {@link #writeStores} durable, so that they do not have to be replayed after a
+     * crash. May be called by any thread.
+     */
+    public void flushStores() {
+        Map<TaskId, Long> flushed = writtenPositions;
+        for (Task task : running.values()) {
+            StateStores opened = task.stores();
+            if (opened != null) {
+                opened.flush();
+            }
+        }
+        flushed.forEach(stores::onPositionStored);
+    }
+
+    /** Closes the engine. Uncommitted work is discarded. */
+    @Override
+    public void close() {
+        commitCycle.abandon();
+        transaction.abort();
+        try {
+            taskRunner.close();
+        } finally {
+            transaction.close();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Holds the offsets that an engine knows of its input partitions, so that the metadata of tasks needs no broker.
+ * Written by the engine's thread, and read by any thread.
+ */
+public final class InputOffsets {
+    private static final long UNKNOWN = -1;
+
+    private final Map<TopicPartition, Long> committed = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Long> lastRead = new ConcurrentHashMap<>();
+
+    void onRead(SourceBatch batch) {
+        lastRead.put(batch.partition(), batch.nextOffset() - 1);
+    }
+
+    void onCommitted(Map<TopicPartition, Long> nextOffsets) {
+        committed.putAll(nextOffsets);
+    }
+
+    /** Returns the committed offset of a partition, or -1 if it is unknown. */
+    public long committed(TopicPartition partition) {
+        return committed.getOrDefault(partition, UNKNOWN);
+    }
+
+    /** Returns the highest offset that has been read from a partition, or -1 if there is none. */
+    public long lastRead(TopicPartition partition) {
+        return lastRead.getOrDefault(partition, UNKNOWN);
+    }
+}

@@ -1,0 +1,49 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.metrics.TaskMetrics;
+
+/** Sums up the records of one partition that have been processed in a turn. Owned by the stream thread. */
+final class InputProgress {
+    private long nextOffset = -1;
+    private long lastOffset;
+    private int count;
+    private long minTimestampMs = Long.MAX_VALUE;
+    private long maxTimestampMs = Long.MIN_VALUE;
+    private double sumOfTimestampsMs;
+
+    void add(long offset, long timestampMs) {
+        lastOffset = offset;
+        count++;
+        minTimestampMs = Math.min(minTimestampMs, timestampMs);
+        maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
+        sumOfTimestampsMs += (double) timestampMs;
+    }
+
+    void advance(long offset) {
+        nextOffset = offset;
+    }
+
+    boolean hasAdvanced() {
+        return nextOffset >= 0;
+    }
+
+    /** Returns the offset to commit. */
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    /** Returns the offset of the last record. There must be one. */
+    long lastOffset() {
+        return lastOffset;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Adds the records to the metrics of their task. There must be some. */
+    void report(TaskMetrics metrics, String topic, long nowMs) {
+        double averageAgeMs = (double) nowMs - sumOfTimestampsMs / count;
+        metrics.consumed(topic, count, nowMs - maxTimestampMs, averageAgeMs, nowMs - minTimestampMs);
+    }
+}

@@ -1,0 +1,203 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.task.TaskInput;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the records of one partition that have been read from the log, until their task processes them one by one.
+ *
+ * <p>Owned by the stream thread. If the task runs on a {@link Worker}, the queue holds the worker's results, and
+ * processing a record releases its results.
+ */
+final class InputQueue {
+    private static final int MAX_SPARE_BATCHES = 8;
+    private final TopicPartition partition;
+    private final Task task;
+    private final TaskInput input;
+    private final Deque<Part> parts = new ArrayDeque<>();
+    private final Deque<SourceBatch> spare;
+    private @Nullable Worker worker;
+
+    /** True if the record at {@link #index} of the first part has been read. */
+    private boolean isRead;
+
+    private int index;
+    private long nextTimestampMs;
+    private long sizeBytes;
+    private long partitionTimeMs = TaskProgress.NONE;
+    private InputProgress progress = new InputProgress();
+
+    /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
+    interface Part {
+        SourceBatch batch();
+
+        int from();
+
+        int to();
+
+        /** Reads a record and returns its timestamp. */
+        long read(int index);
+
+        /** Processes the record that has been read. */
+        void process(int index);
+    }
+
+    private record WholeBatch(SourceBatch batch, TaskInput input) implements Part {
+        @Override
+        public int from() {
+            return 0;
+        }
+
+        @Override
+        public int to() {
+            return batch.records().count();
+        }
+
+        @Override
+        public long read(int index) {
+            return input.read(batch.records(), index, batch.partition(), batch.offset(index));
+        }
+
+        @Override
+        public void process(int index) {
+            input.process();
+        }
+    }
+
+    /** @param spare full batches that have been processed, whose memory the queues of a thread use again */
+    InputQueue(TopicPartition partition, Task task, TaskInput input, Deque<SourceBatch> spare) {
+        this.spare = spare;
+        this.partition = partition;
+        this.task = task;
+        this.input = input;
+    }
+
+    TopicPartition partition() {
+        return partition;
+    }
+
+    Task task() {
+        return task;
+    }
+
+    /** Continues from the metadata of the committed offset. Called before the first record. */
+    void resume(CommitMetadata committed) {
+        partitionTimeMs = committed.partitionTimeMs();
+        task.resume(input, committed);
+    }
+
+    CommitMetadata commitMetadata() {
+        return task.commitMetadata(partitionTimeMs);
+    }
+
+    /** Lets a worker thread run the task. Must be called before the first record. */
+    void runOn(Workers workers) {
+        worker = new Worker(workers, task, input);
+    }
+
+    boolean hasWorker() {
+        return worker != null;
+    }
+
+    /** Adds a copy of a batch. */
+    void add(SourceBatch batch) {
+        SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
+        copy.copyFrom(batch);
+        sizeBytes += sizeBytes(copy);
+        if (worker == null) {
+            parts.add(new WholeBatch(copy, input));
+        } else {
+            worker.add(copy);
+        }
+    }
+
+    /** An empty batch counts too, so that the size tells whether the queue is empty. */
+    private static long sizeBytes(SourceBatch batch) {
+        return 1 + batch.records().sizeBytes();
+    }
+
+    long sizeBytes() {
+        return sizeBytes;
+    }
+
+    boolean isEmpty() {
+        return sizeBytes == 0;
+    }
+
+    /** Returns true if a record can be processed, and reads it. False if the queue is empty or waits for its worker. */
+    boolean hasNext() {
+        return isRead || readNext();
+    }
+
+    private boolean readNext() {
+        for (Part part = firstPart(); part != null; part = firstPart()) {
+            index = Math.max(index, part.from());
+            if (index < part.to()) {
+                nextTimestampMs = part.read(index);
+                isRead = true;
+                return true;
+            }
+            // A batch without records only advances the offset, for example past a transaction marker.
+            progress.advance(part.batch().offset(index));
+            remove(part);
+        }
+        return false;
+    }
+
+    private @Nullable Part firstPart() {
+        if (worker != null && parts.isEmpty()) {
+            Part computed = worker.poll();
+            if (computed != null) {
+                parts.add(computed);
+            }
+        }
+        return parts.peek();
+    }
+
+    private void remove(Part part) {
+        parts.remove();
+        index = 0;
+        if (part.to() == part.batch().records().count()) {
+            sizeBytes -= sizeBytes(part.batch());
+            if (spare.size() < MAX_SPARE_BATCHES && part.batch().records().isFull()) {
+                spare.push(part.batch());
+            }
+        }
+    }
+
+    /** Returns the timestamp of the next record. Requires {@link #hasNext}. */
+    long nextTimestampMs() {
+        return nextTimestampMs;
+    }
+
+    /** Processes the next record. Requires {@link #hasNext}. */
+    void processNext() {
+        Part part = parts.element();
+        int processed = index++;
+        isRead = false;
+        partitionTimeMs = Math.max(partitionTimeMs, nextTimestampMs);
+        progress.add(part.batch().offset(processed), nextTimestampMs);
+        progress.advance(part.batch().offset(index));
+        if (index == part.to()) {
+            remove(part);
+        }
+        part.process(processed);
+    }
+
+    /** Returns what has been processed since the last call, or null if the offset has not advanced. */
+    @Nullable
+    InputProgress takeProgress() {
+        if (!progress.hasAdvanced()) {
+            return null;
+        }
+        InputProgress taken = progress;
+        progress = new InputProgress();
+        return taken;
+    }
+}

@@ -1,0 +1,40 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.errors.StreamsException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown when the user's code or an operator has thrown an exception, so that the application stops. Nothing that was
+ * processed since the last commit is written.
+ */
+public final class ProcessingFailure extends StreamsException {
+    private static final long serialVersionUID = 1L;
+
+    static final String OF_RECORD = "A record without an offset";
+    static final String IN_COMMIT = "While forwarding the changes of a commit";
+    static final String IN_PUNCTUATION = "In a punctuation";
+
+    private ProcessingFailure(String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
+
+    /**
+     * Returns the exception with which the thread stops or starts again: that of the log if an operator could not
+     * access it, and otherwise one that names the record and the operator.
+     *
+     * @param otherwise describes the place if the record's position is unknown
+     */
+    static RuntimeException of(OperatorFailure failure, String otherwise) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof LogAccessFailure || cause instanceof CommitFailure) {
+            return (RuntimeException) cause;
+        }
+        String hint = cause instanceof ClassCastException
+                ? " (is the serde of this operator's key or value the right one?)"
+                : "";
+        String place = Objects.requireNonNullElse(failure.record(), otherwise);
+        return new ProcessingFailure(place + ", operator " + failure.operator() + ": " + cause + hint, cause);
+    }
+}

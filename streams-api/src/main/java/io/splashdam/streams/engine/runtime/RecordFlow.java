@@ -1,0 +1,258 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.task.LocalPartitions;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the records that a thread has read through its tasks, one at a time and in short {@linkplain Turn turns} (ADR
+ * 60).
+ *
+ * <pre>
+ *   add ─► InputQueue ─┐ oldest first
+ *   add ─► InputQueue ─┴─► task ─► in-memory partitions ─► task        empty at the end of each turn
+ * </pre>
+ *
+ * <p>Owned by the stream thread. Methods that run tasks throw an {@link OperatorFailure} if the user's code fails.
+ */
+final class RecordFlow {
+    /** Exchanges are drained, and watermarks advance, at least after so many records. */
+    private static final int MAX_RUN_RECORDS = 512;
+
+    // A partition is paused while its queue exceeds one of these: a limit for itself, and its share of the total.
+    private static final long MAX_QUEUE_BYTES = 1 << 20;
+    private static final long MAX_TOTAL_BYTES = 16 << 20;
+
+    // The results of workers have to be processed before the thread can close.
+    private static final long WORKER_RESULTS_BUDGET_MS = 250;
+    private static final int MAX_WORKER_RESULTS = 128 * 1024;
+
+    private final Turn turn;
+    private final LocalPartitions exchanges;
+    private final RunnerMetrics metrics;
+    private final BooleanSupplier areOutputsFull;
+    private final Map<TopicPartition, InputQueue> queues = new LinkedHashMap<>();
+    private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
+    private final WorkLimit exchangeLimit = new WorkLimit(Turn.DURATION_MS, 1, MAX_RUN_RECORDS);
+    private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
+    private List<ConnectedTasks> groups = List.of();
+    private List<Task> tasks = List.of();
+    private Runnable advanceWatermarks = () -> {};
+    private Predicate<TopicPartition> isReadToEnd = partition -> true;
+    private long maxIdleMs;
+    private @Nullable Workers workers;
+
+    /** The group with which the next turn begins, so that a slow one does not keep the others from running. */
+    private int nextGroup;
+
+    // The state of the current turn.
+    private boolean isTurnOver;
+    private int exchangedRecords;
+    private long exchangedNs;
+
+    RecordFlow(Turn turn, LocalPartitions exchanges, RunnerMetrics metrics, BooleanSupplier areOutputsFull) {
+        this.turn = turn;
+        this.exchanges = exchanges;
+        this.metrics = metrics;
+        this.areOutputsFull = areOutputsFull;
+    }
+
+    /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
+    void waitFor(RecordSource source, long maxTaskIdleMs) {
+        isReadToEnd = source::isReadToEnd;
+        maxIdleMs = maxTaskIdleMs;
+    }
+
+    /** Returns the modifiable queues by partition. {@link #arrange} must be called after a change. */
+    Map<TopicPartition, InputQueue> queues() {
+        return queues;
+    }
+
+    /** Sets the tasks whose records are ordered together. */
+    void arrange(Collection<Map<Task, SubTopology>> connected, Runnable watermarks) {
+        tasks = connected.stream().flatMap(group -> group.keySet().stream()).toList();
+        groups = connected.stream()
+                .map(group -> new ConnectedTasks(
+                        group,
+                        topic -> exchanges.of(topic) != null,
+                        queues.values(),
+                        ofGroup -> new InputOrder(ofGroup, maxIdleMs, isReadToEnd)))
+                .toList();
+        advanceWatermarks = watermarks;
+    }
+
+    /**
+     * Lets worker threads run the stateless tasks before a repartitioning in memory. Their results are processed at the
+     * end of a run whether or not older records remain, so tasks with several inputs must not depend on them.
+     */
+    void startWorkers(int count) {
+        List<InputQueue> stateless = groups.stream()
+                .filter(group -> group.isExchanging() && !group.hasSeveralInputs())
+                .flatMap(group -> group.queues().stream())
+                .filter(queue -> queue.task().isStateless())
+                .toList();
+        if (!stateless.isEmpty()) {
+            Workers started = new Workers(count, stateless.size(), workerLimit, turn::wakeup);
+            stateless.forEach(queue -> queue.runOn(started));
+            workers = started;
+        }
+    }
+
+    /** Stops the workers. From now on, only the records for which they have called functions are processed. */
+    void stopWorkers() {
+        if (workers != null) {
+            workers.close();
+        }
+        groups.forEach(ConnectedTasks::keepOnlyComputed);
+    }
+
+    /** Adds a copy of a batch to the queue of its partition. */
+    void add(SourceBatch batch) {
+        InputQueue queue = queues.get(batch.partition());
+        if (queue == null) {
+            throw new IllegalStateException("Expected a task for " + batch.partition() + ", but found none");
+        }
+        queue.add(batch);
+    }
+
+    /** Returns true if records have been added and not processed. */
+    boolean hasQueued() {
+        return !queues.values().stream().allMatch(InputQueue::isEmpty);
+    }
+
+    /** Returns the partitions from which no more records should be read for now. */
+    Set<TopicPartition> fullPartitions() {
+        long maxBytes = Math.min(MAX_QUEUE_BYTES, MAX_TOTAL_BYTES / Math.max(1, queues.size()));
+        Set<TopicPartition> full = new HashSet<>();
+        for (InputQueue queue : queues.values()) {
+            if (queue.sizeBytes() > maxBytes) {
+                full.add(queue.partition());
+            }
+        }
+        return full;
+    }
+
+    /** Returns true if a record can be processed without waiting. */
+    boolean hasNext(long nowMs) {
+        for (ConnectedTasks group : groups) {
+            group.order().refresh(nowMs);
+            if (group.next() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Processes records until the turn is over, a commit is needed or none is ready. Returns their number. */
+    int process(long nowMs) {
+        int records = 0;
+        turn.begin();
+        isTurnOver = false;
+        exchangedRecords = 0;
+        exchangedNs = 0;
+        for (int i = 0; i < groups.size() && !isTurnOver; i++) {
+            nextGroup %= groups.size();
+            records += process(groups.get(nextGroup++), nowMs);
+        }
+        workerLimit.record(exchangedRecords, exchangedNs);
+        return records;
+    }
+
+    private int process(ConnectedTasks group, long nowMs) {
+        int records = 0;
+        group.order().refresh(nowMs);
+        while (!isTurnOver && group.next() != null) {
+            records += processRun(group);
+            drainExchanges();
+            advanceWatermarks.run();
+            isTurnOver |= turn.isOver() || areOutputsFull.getAsBoolean() || areStoresFull();
+        }
+        for (InputQueue queue : group.queues()) {
+            report(queue, nowMs);
+        }
+        return records;
+    }
+
+    /** Processes records until their results in the exchanges should be delivered. Returns their number. */
+    private int processRun(ConnectedTasks group) {
+        // Each exchanged record may add a change to a cache.
+        int maxExchanged = Math.max(1, Math.min(exchangeLimit.limit(), turn.cacheRoom()));
+        int records = 0;
+        for (InputQueue queue = group.next(); queue != null; queue = group.next()) {
+            if (exchanges.count() > 0 && group.needsEmptyExchanges(queue)) {
+                exchanges.drain();
+            }
+            queue.processNext();
+            records++;
+            isTurnOver = turn.isOver()
+                    || areOutputsFull.getAsBoolean()
+                    || queue.task().isFull();
+            if (isTurnOver || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
+                break;
+            }
+        }
+        return records;
+    }
+
+    private void drainExchanges() {
+        int records = exchanges.count();
+        if (records > 0) {
+            long startNs = System.nanoTime();
+            exchanges.drain();
+            long elapsedNs = System.nanoTime() - startNs;
+            exchangeLimit.record(records, elapsedNs);
+            exchangedRecords += records;
+            exchangedNs += elapsedNs;
+        }
+    }
+
+    /** Returns true if the stores of a task have reached their heap limit. */
+    boolean areStoresFull() {
+        for (Task task : tasks) {
+            if (task.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void report(InputQueue queue, long nowMs) {
+        InputProgress progress = queue.takeProgress();
+        if (progress == null) {
+            return;
+        }
+        nextOffsets.put(queue.partition(), progress.nextOffset());
+        if (progress.count() > 0) {
+            queue.task().position().onProcessed(queue.partition(), progress.lastOffset());
+            metrics.consumed(queue, progress, nowMs);
+        }
+    }
+
+    /** Returns the modifiable next offsets of the partitions that have advanced since the map was cleared. */
+    Map<TopicPartition, Long> nextOffsets() {
+        return nextOffsets;
+    }
+
+    /** Returns the tasks that hold records back because of {@code max.task.idle.ms}. */
+    Set<TaskId> idlingTasks() {
+        return maxIdleMs <= 0
+                ? Set.of()
+                : groups.stream()
+                        .flatMap(group -> group.order().idling())
+                        .map(queue -> queue.task().id())
+                        .collect(Collectors.toSet());
+    }
+}

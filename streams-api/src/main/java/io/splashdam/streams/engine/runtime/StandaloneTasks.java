@@ -1,0 +1,34 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+
+/**
+ * Manages the work of a thread if a single instance runs the whole application. The tasks do not change while it runs.
+ *
+ * @param isAssigned selects the partitions that this thread processes; must select all if records are exchanged in memory
+ *     between sub-topologies
+ * @param workers the maximum number of worker threads; see {@link Engine#startWorkers}
+ * @param outdated implements {@link #isOutdated}
+ */
+public record StandaloneTasks(
+        Engine engine,
+        RecordSource source,
+        List<SubTopology> group,
+        IntPredicate isAssigned,
+        int workers,
+        BooleanSupplier outdated)
+        implements ThreadTasks {
+    @Override
+    public void start() {
+        engine.start(group, isAssigned).forEach(source::assign);
+        engine.startWorkers(workers);
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return outdated.getAsBoolean();
+    }
+}

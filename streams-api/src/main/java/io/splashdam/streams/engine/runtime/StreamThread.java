@@ -1,0 +1,498 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.ThreadMetrics;
+import io.splashdam.streams.engine.metrics.ThreadState;
+import io.splashdam.state.DamagedStateException;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.processor.TaskId;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the thread that runs an engine. It polls the source, processes records and commits.
+ * After a failed commit it creates a new engine, which continues from the last successful commit.
+ *
+ * <p>All state belongs to this thread, except the volatile fields. The thread is never interrupted.
+ */
+public final class StreamThread {
+    private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
+
+    /** The maximum number of consecutive failures before the application stops. */
+    private static final int MAX_FAILURES_IN_A_ROW = 5;
+
+    /**
+     * A member is fenced once if it got its id from a coordinator that was replaced before it could store it. If it is
+     * fenced again within this time, another instance uses the same id.
+     */
+    private static final long FENCED_AGAIN_MS = 30_000;
+
+    /** The changes that caches may hold until the first commit has shown how long their functions take. */
+    private static final int FIRST_CACHED_CHANGES = 32;
+
+    private static final long REPLACE_DELAY_NS = 100_000_000;
+
+    private static final long DROPPED_LOG_INTERVAL_MS = 10_000;
+
+    private final Supplier<ThreadTasks> taskFactory;
+    private final long commitIntervalMs;
+    private final long idleCommitIntervalMs;
+    private final InstantSource clock;
+    private final Listener listener;
+    private final AppMetrics appMetrics;
+
+    /** Outlives the engines, because a flush that is too long for its transaction makes an engine fail. */
+    private final WorkLimit cacheLimit;
+
+    private final Thread thread;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private ThreadTasks tasks;
+    private ThreadMetrics metrics = ThreadMetrics.NONE;
+    private Set<TaskId> countedTasks = Set.of();
+    private volatile Engine engine;
+    private volatile RecordSource source;
+    private volatile boolean isRunningAllTasks;
+    private int failuresInARow;
+    private long fencingIsFatalUntilMs = Long.MIN_VALUE;
+    private long loggedDroppedCount;
+    private long nextDroppedLogMs;
+    /** Not null while a flush of the stores is requested. */
+    private volatile @Nullable Executor storeFlusher;
+
+    private volatile @Nullable EndInputRequest endInputRequest;
+    private volatile boolean isClosing;
+    private volatile boolean isKeepingMembership;
+    private volatile boolean isClosingAllInstances;
+    private volatile boolean isPaused;
+    private volatile boolean hasEnded;
+
+    /** Receives state changes of the thread. All methods are called by the stream thread. */
+    public interface Listener {
+        /** Called when all stores have been restored and records are being processed. */
+        void running();
+
+        /** Called when the thread was running and has to restore the stores of newly assigned tasks. */
+        default void rebalancing() {}
+
+        /** Returns true if the work is started again for as long as the cluster does not respond. */
+        default boolean waitsForCluster() {
+            return false;
+        }
+
+        /** Called when the thread has failed. Returns true if processing is to continue with a new engine. */
+        default boolean shouldReplace(Throwable failure) {
+            return false;
+        }
+
+        /** Called when the thread has ended. {@code failure} is null if it was closed normally. */
+        void ended(@Nullable Throwable failure);
+    }
+
+    /** A request for {@link Engine#endInput}. It is repeated if its commit fails. */
+    private record EndInputRequest(int subTopology, String node, CompletableFuture<Boolean> done) {}
+
+    /**
+     * Creates the thread and its engine without starting the thread.
+     *
+     * @param commitIntervalMs the maximum time that records wait for a commit
+     * @param idleCommitIntervalMs the same if all input has been read and no commit is pending
+     */
+    public StreamThread(
+            String name,
+            Supplier<ThreadTasks> taskFactory,
+            long commitIntervalMs,
+            long idleCommitIntervalMs,
+            InstantSource clock,
+            AppMetrics appMetrics,
+            Listener listener) {
+        this.taskFactory = taskFactory;
+        this.tasks = taskFactory.get();
+        this.engine = tasks.engine();
+        this.source = tasks.source();
+        this.commitIntervalMs = commitIntervalMs;
+        this.idleCommitIntervalMs = idleCommitIntervalMs;
+        this.clock = clock;
+        this.appMetrics = appMetrics;
+        this.cacheLimit =
+                new WorkLimit(engine.flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
+        this.listener = listener;
+        this.thread = new Thread(this::run, name);
+    }
+
+    /** Starts the thread. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        metrics = ThreadMetrics.of(appMetrics, name(), this::state);
+        Throwable failure = null;
+        boolean isContinuing = true;
+        while (isContinuing) {
+            isContinuing = false;
+            try {
+                if (failure != null) {
+                    replace(failure);
+                    failure = null;
+                }
+                while (!runUntilClosed()) {
+                    restart();
+                }
+            } catch (Exception | Error e) {
+                failure = e;
+                isContinuing = !isClosing && !(e instanceof ShutdownRequest) && listener.shouldReplace(e);
+            }
+        }
+        if (isClosingAllInstances) {
+            requestShutdown();
+        }
+        hasEnded = true;
+        if (failure == null && !isRunningAllTasks) {
+            // Releases callers that wait until the thread is running.
+            listener.running();
+        }
+        try {
+            failure = closeResources(failure);
+            rejectEndInput();
+            metrics.close();
+            listener.ended(failure);
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /**
+     * Runs until the thread is closed. Returns false if the work has to begin again at the last commit, because a
+     * commit has failed or the source topics have changed.
+     */
+    private boolean runUntilClosed() {
+        try {
+            engine.attach(source, cacheLimit);
+            engine.punctuate(clock.millis());
+            tasks.start();
+            loop();
+            engine.finishWorkers();
+            engine.commitIfNeeded();
+            if (!isClosing) {
+                log.info("{}: the source topics have changed; the tasks are created again", thread.getName());
+                return false;
+            }
+            if (isKeepingMembership) {
+                tasks.remain();
+            } else {
+                tasks.leave();
+            }
+            return true;
+        } catch (RuntimeException e) {
+            if ((tasks.waitsForCluster() || listener.waitsForCluster())
+                    && !isClosing
+                    && LogAccessFailure.isTimeout(e)) {
+                log.warn("{}: waiting for the cluster: {}", thread.getName(), e.getMessage());
+                return false;
+            }
+            if (LogAccessFailure.isFencedMember(e) && clock.millis() >= fencingIsFatalUntilMs) {
+                fencingIsFatalUntilMs = clock.millis() + FENCED_AGAIN_MS;
+                log.warn("{}: the group has fenced this member; joining again", thread.getName());
+                return false;
+            }
+            // Damaged stores are restored when their task is opened again.
+            if (!(e instanceof CommitFailure) && !DamagedStateException.isCauseOf(e)) {
+                throw e;
+            }
+            failuresInARow = engine.hasCommitted() ? 1 : failuresInARow + 1;
+            if (failuresInARow > MAX_FAILURES_IN_A_ROW) {
+                throw e;
+            }
+            log.warn(
+                    "{}: continuing from the last commit after a failure (number {} of at most {} in a row): {}",
+                    thread.getName(),
+                    failuresInARow,
+                    MAX_FAILURES_IN_A_ROW,
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    private void requestShutdown() {
+        try {
+            tasks.requestShutdown();
+        } catch (RuntimeException e) {
+            log.error("{}: the other instances could not be requested to stop", thread.getName(), e);
+        }
+    }
+
+    private void replace(Throwable failure) {
+        log.error(
+                "{}: the thread failed; records since its last commit are processed again", thread.getName(), failure);
+        if (isRunningAllTasks) {
+            isRunningAllTasks = false;
+            listener.rebalancing();
+        }
+        // The pause limits the CPU time that is lost if the thread fails again immediately each time.
+        LockSupport.parkNanos(this, REPLACE_DELAY_NS);
+        restart();
+    }
+
+    private void restart() {
+        tasks.onFailure();
+        Throwable failure = closeResources(null);
+        if (failure != null) {
+            log.warn("{}: not all resources could be closed", thread.getName(), failure);
+        }
+        tasks = taskFactory.get();
+        engine = tasks.engine();
+        source = tasks.source();
+    }
+
+    private void loop() {
+        CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
+        WorkCycle cycle = new WorkCycle(tasks, schedule, clock, metrics);
+        while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
+            startReadyTasks();
+            countTasks();
+            logDroppedRecords();
+            writeStoresIfRequested();
+            endInputIfRequested();
+            engine.finishCommitIfComplete();
+            engine.forwardAsyncResults();
+            if (tasks.isStandby()) {
+                standBy();
+            } else {
+                cycle.run(isPaused);
+            }
+        }
+    }
+
+    private void standBy() {
+        if (isRunningAllTasks) {
+            // The failures were caused by a takeover.
+            failuresInARow = 0;
+        }
+        // The tasks get this time when they start.
+        engine.punctuate(clock.millis());
+        LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(WorkCycle.MAX_WAIT_MS));
+    }
+
+    private void countTasks() {
+        Set<TaskId> now = engine.taskIds();
+        if (!now.equals(countedTasks)) {
+            long kept = now.stream().filter(countedTasks::contains).count();
+            metrics.tasks(now.size() - kept, countedTasks.size() - kept);
+            countedTasks = now;
+        }
+    }
+
+    private void startReadyTasks() {
+        boolean isSettledNow = tasks.startReadyTasks();
+        if (isSettledNow != isRunningAllTasks) {
+            isRunningAllTasks = isSettledNow;
+            if (isSettledNow) {
+                listener.running();
+            } else {
+                listener.rebalancing();
+            }
+        }
+    }
+
+    /** Logs the number of dropped records: at once for the first ones, then at most every ten seconds. */
+    private void logDroppedRecords() {
+        long nowMs = clock.millis();
+        if (nowMs < nextDroppedLogMs && nowMs > nextDroppedLogMs - 2 * DROPPED_LOG_INTERVAL_MS) {
+            return;
+        }
+        long dropped = engine.droppedCount();
+        if (dropped > loggedDroppedCount) {
+            log.warn(
+                    "{}: {} records have been dropped, {} of them since the last report. They were too late for their"
+                            + " window, had no key or value that an operator needs, or were skipped by an exception"
+                            + " handler. By operator: {}",
+                    thread.getName(),
+                    dropped,
+                    dropped - loggedDroppedCount,
+                    engine.droppedByNode());
+            nextDroppedLogMs = nowMs + DROPPED_LOG_INTERVAL_MS;
+        }
+        // The number decreases when tasks are removed.
+        loggedDroppedCount = dropped;
+    }
+
+    private void writeStoresIfRequested() {
+        Executor flusher = storeFlusher;
+        if (flusher != null && tasks.canCommit()) {
+            engine.writeStores();
+            storeFlusher = null;
+            flusher.execute(engine::flushStores);
+        }
+    }
+
+    private void endInputIfRequested() {
+        EndInputRequest request = endInputRequest;
+        if (request != null && isRunningAllTasks && tasks.canCommit()) {
+            boolean hasChanged = engine.endInput(request.subTopology(), request.node());
+            endInputRequest = null;
+            request.done().complete(hasChanged);
+        }
+    }
+
+    /** Closes everything, even if closing one resource fails. Returns the first failure. */
+    private @Nullable Throwable closeResources(@Nullable Throwable before) {
+        Throwable failure = before;
+        for (AutoCloseable each : List.<AutoCloseable>of(source, engine, tasks::close)) {
+            try {
+                each.close();
+            } catch (Exception | Error e) {
+                if (failure == null) {
+                    failure = e;
+                    // The same exception may be thrown by several resources.
+                } else if (e != failure) {
+                    failure.addSuppressed(e);
+                }
+            }
+        }
+        return failure;
+    }
+
+    private void rejectEndInput() {
+        EndInputRequest end = endInputRequest;
+        if (end != null) {
+            end.done().complete(false);
+        }
+    }
+
+    /** Returns {@link Engine#store(String, int)}. May be called by any thread. */
+    public @Nullable KeyValueStore store(String name, int partition) {
+        return engine.store(name, partition);
+    }
+
+    /** Returns {@link Engine#inputOffsets}. May be called by any thread. */
+    public InputOffsets inputOffsets() {
+        return engine.inputOffsets();
+    }
+
+    /** Returns true if this thread runs the task. May be called by any thread. */
+    public boolean runs(TaskId task) {
+        return engine.taskIds().contains(task);
+    }
+
+    /** Returns {@link Engine#unflushedChanges}. May be called by any thread. */
+    public long unflushedChanges() {
+        return engine.unflushedChanges();
+    }
+
+    /**
+     * Requests to make the changes durable that the stores hold in memory. Called by a
+     * housekeeping thread, after {@link Listener#running}.
+     *
+     * @param flusher waits for the disk, after this thread has written the changes
+     */
+    public void flushStores(Executor flusher) {
+        storeFlusher = flusher;
+        wakeup();
+    }
+
+    /** Requests {@link Engine#endInput}. Only one request may be pending. May be called by any thread. */
+    public CompletableFuture<Boolean> endInput(int subTopology, String node) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        endInputRequest = new EndInputRequest(subTopology, node, done);
+        wakeup();
+        if (hasEnded) {
+            rejectEndInput();
+        }
+        return done;
+    }
+
+    /** Returns the current {@link Engine#droppedCounts}. May be called by any thread. */
+    public Map<TaskId, Long> droppedCounts() {
+        return engine.droppedCounts();
+    }
+
+    /**
+     * Pauses processing after a commit, or resumes it. Queries are answered while the thread is paused. May be called
+     * by any thread.
+     */
+    public void pause(boolean isPausing) {
+        isPaused = isPausing;
+        wakeup();
+    }
+
+    /** Returns the name of the thread. */
+    public String name() {
+        return thread.getName();
+    }
+
+    /** Returns {@link Engine#idlingSinceMs}. May be called by any thread. */
+    public Map<TaskId, Long> idlingSinceMs() {
+        return engine.idlingSinceMs();
+    }
+
+    /** Returns the ids of the tasks that this thread runs. May be called by any thread. */
+    public Set<TaskId> taskIds() {
+        return engine.taskIds();
+    }
+
+    /** Returns the state of the thread. May be called by any thread. */
+    public ThreadState state() {
+        if (hasEnded) {
+            return ThreadState.DEAD;
+        }
+        if (isClosing) {
+            return ThreadState.PENDING_SHUTDOWN;
+        }
+        if (isRunningAllTasks) {
+            return ThreadState.RUNNING;
+        }
+        return taskIds().isEmpty() ? ThreadState.STARTING : ThreadState.PARTITIONS_ASSIGNED;
+    }
+
+    /** Returns true if the thread has ended. */
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /**
+     * Stops the thread like {@link #close}, but the thread does not leave the group, so that its tasks are kept for an
+     * instance with the same id. May be called by any thread.
+     */
+    public void closeWithoutLeaving() {
+        isKeepingMembership = true;
+        close();
+    }
+
+    /**
+     * Stops the thread like {@link #closeWithoutLeaving}. Before it ends, it requests all members of its group to
+     * stop. May be called by any thread.
+     */
+    public void closeAllInstances() {
+        isClosingAllInstances = true;
+        closeWithoutLeaving();
+    }
+
+    /** Requests the thread to commit and end. May be called by any thread. */
+    public void close() {
+        isClosing = true;
+        wakeup();
+    }
+
+    private void wakeup() {
+        source.wakeup();
+        LockSupport.unpark(thread);
+    }
+
+    /** Returns true if the thread has ended within the timeout. The thread and its workers get false at once. */
+    public boolean awaitEnd(long timeoutMs) throws InterruptedException {
+        return !thread.equals(Thread.currentThread())
+                && !Workers.isCallerWorkerOf(thread)
+                && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+    }
+}

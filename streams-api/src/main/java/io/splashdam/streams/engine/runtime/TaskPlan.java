@@ -1,0 +1,214 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.topology.Copartition;
+import io.splashdam.streams.engine.topology.FlushStages;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/**
+ * Defines which sub-topologies run together, in which order, and how many tasks each of them has. Immutable.
+ *
+ * @param groups the sub-topologies that commit together because they exchange records in memory; within a group,
+ *     writers of a repartition topic come before its readers
+ * @param partitions the number of tasks by sub-topology id
+ * @param repartitionPartitionCounts the number of partitions by repartition topic; it equals that of the topics with
+ *     which the repartition topic is joined
+ */
+public record TaskPlan(
+        List<List<SubTopology>> groups,
+        Map<Integer, Integer> partitions,
+        Map<String, Integer> repartitionPartitionCounts) {
+    /**
+     * Creates the plan for {@link Exchange#LOCAL}.
+     *
+     * @param partitionCount returns the number of partitions of a source topic, or -1 if it does not exist
+     * @throws StartFailure if a topic does not exist, or joined topics have different numbers of partitions
+     */
+    public static TaskPlan of(ProcessorTopology topology, ToIntFunction<String> partitionCount) {
+        return of(topology, partitionCount, Exchange.LOCAL);
+    }
+
+    /** Creates the plan for an exchange. With {@link Exchange#TOPIC}, every sub-topology is a group of its own. */
+    public static TaskPlan of(ProcessorTopology topology, ToIntFunction<String> partitionCount, Exchange exchange) {
+        List<SubTopology> ordered = ordered(topology);
+        Map<Integer, Integer> partitions = new HashMap<>();
+        Map<String, Integer> repartitionPartitionCounts = new HashMap<>();
+        Copartitioning copartitioning = new Copartitioning(topology, partitionCount);
+        for (SubTopology part : ordered) {
+            // All writers of the topics that this sub-topology reads have been processed before.
+            align(topology, copartitioning, repartitionPartitionCounts);
+            int tasks = part.sources().stream()
+                    .flatMap(source -> source.topics().stream()
+                            .map(topic -> topology.isRepartition(topic)
+                                    ? repartitionPartitionCounts.getOrDefault(topic, 0)
+                                    : existing(source, topic, partitionCount)))
+                    .max(Integer::compare)
+                    .orElse(0);
+            partitions.put(part.id(), tasks);
+            for (SinkNode sink : part.sinks()) {
+                if (topology.isRepartition(sink.topic())) {
+                    Integer required = copartitioning.required(sink.topic());
+                    int wanted = required != null ? required : readBefore(topology, sink.topic(), partitions, tasks);
+                    repartitionPartitionCounts.merge(sink.topic(), wanted, Math::max);
+                }
+            }
+        }
+        List<List<SubTopology>> groups = exchange == Exchange.LOCAL
+                ? groups(topology, ordered)
+                : ordered.stream().map(List::of).toList();
+        return new TaskPlan(groups, partitions, repartitionPartitionCounts);
+    }
+
+    /**
+     * Gives joined repartition topics the same number of partitions, namely the highest one, if nothing else determines
+     * it.
+     */
+    private static void align(
+            ProcessorTopology topology,
+            Copartitioning copartitioning,
+            Map<String, Integer> repartitionPartitionCounts) {
+        for (Copartition copartition : topology.copartitions()) {
+            List<String> open = copartition.topics().stream()
+                    .filter(topic ->
+                            repartitionPartitionCounts.containsKey(topic) && copartitioning.required(topic) == null)
+                    .toList();
+            int widest = open.stream()
+                    .mapToInt(repartitionPartitionCounts::get)
+                    .max()
+                    .orElse(0);
+            open.forEach(topic -> repartitionPartitionCounts.put(topic, widest));
+        }
+    }
+
+    /**
+     * Returns the number of partitions of a topic that flows back to an earlier sub-topology: it has as many as that
+     * sub-topology has tasks. Returns {@code otherwise} for all other topics.
+     */
+    private static int readBefore(
+            ProcessorTopology topology, String topic, Map<Integer, Integer> partitions, int otherwise) {
+        return topology.subTopologies().stream()
+                .filter(part -> partitions.containsKey(part.id())
+                        && part.sources().stream()
+                                .anyMatch(source -> source.topics().contains(topic)))
+                .map(part -> partitions.getOrDefault(part.id(), otherwise))
+                .findFirst()
+                .orElse(otherwise);
+    }
+
+    /** Returns the total number of tasks. */
+    public int taskCount() {
+        return partitions.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private static int existing(SourceNode source, String topic, ToIntFunction<String> partitionCount) {
+        int count = partitionCount.applyAsInt(topic);
+        if (count < 0) {
+            throw new StartFailure(
+                    StartFailure.Kind.MISSING_SOURCE_TOPIC,
+                    "Topic " + topic + ", which " + source.name()
+                            + " reads, does not exist; create it before the application starts");
+        }
+        return count;
+    }
+
+    /**
+     * Orders the sub-topologies so that the writers of a repartition topic come before its readers. The only exceptions
+     * are topics that flow back upstream.
+     */
+    private static List<SubTopology> ordered(ProcessorTopology topology) {
+        List<SubTopology> ordered = new ArrayList<>();
+        List<SubTopology> waiting = new ArrayList<>(topology.subTopologies());
+        while (!waiting.isEmpty()) {
+            SubTopology next = waiting.stream()
+                    .filter(part -> waiting.stream().noneMatch(other -> other != part && feeds(topology, other, part)))
+                    .findFirst()
+                    .orElseGet(() -> firstInCycle(topology, waiting));
+            waiting.remove(next);
+            ordered.add(next);
+        }
+        return ordered;
+    }
+
+    /**
+     * Returns the next sub-topology if the remaining ones form a cycle. The responses of foreign-key joins, which flow
+     * back upstream, are the only allowed cycle.
+     */
+    private static SubTopology firstInCycle(ProcessorTopology topology, List<SubTopology> waiting) {
+        if (FlushStages.hasCycle(topology)) {
+            throw cycleFailure(topology, waiting);
+        }
+        return waiting.stream()
+                .filter(part -> waiting.stream()
+                        .filter(other -> reaches(topology, waiting, other, part))
+                        .allMatch(other -> reaches(topology, waiting, part, other)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Expected a cycle among " + waiting + ", but found none"));
+    }
+
+    private static StartFailure cycleFailure(ProcessorTopology topology, List<SubTopology> waiting) {
+        List<String> ways = waiting.stream()
+                .flatMap(part -> part.sinks().stream())
+                .filter(sink -> topology.isRepartition(sink.topic()))
+                .map(sink -> sink.name() + " to " + sink.topic())
+                .toList();
+        return new StartFailure("The repartition topics of the topology form a cycle (" + String.join(", ", ways)
+                + "). Replace one of them by a topic of your own: write to it with to(), and read it with stream()");
+    }
+
+    private static boolean reaches(
+            ProcessorTopology topology, List<SubTopology> among, SubTopology from, SubTopology into) {
+        Set<SubTopology> seen = new LinkedHashSet<>(List.of(from));
+        List<SubTopology> next = new ArrayList<>(seen);
+        while (!next.isEmpty()) {
+            SubTopology part = next.remove(next.size() - 1);
+            for (SubTopology other : among) {
+                if (feeds(topology, part, other)) {
+                    if (other == into) {
+                        return true;
+                    }
+                    if (seen.add(other)) {
+                        next.add(other);
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean feeds(ProcessorTopology topology, SubTopology from, SubTopology into) {
+        return from.sinks().stream()
+                .map(SinkNode::topic)
+                .filter(topology::isRepartition)
+                .anyMatch(topic -> into.sources().stream()
+                        .anyMatch(source -> source.topics().contains(topic)));
+    }
+
+    private static List<List<SubTopology>> groups(ProcessorTopology topology, List<SubTopology> ordered) {
+        Map<Integer, List<SubTopology>> groupOf = new LinkedHashMap<>();
+        for (SubTopology part : ordered) {
+            List<SubTopology> group = new ArrayList<>();
+            for (SubTopology before : List.copyOf(ordered)) {
+                List<SubTopology> other = groupOf.get(before.id());
+                if (other != null && other != group && feeds(topology, before, part)) {
+                    group.addAll(other);
+                    for (SubTopology member : other) {
+                        groupOf.put(member.id(), group);
+                    }
+                }
+            }
+            group.add(part);
+            groupOf.put(part.id(), group);
+        }
+        return List.copyOf(new LinkedHashSet<>(groupOf.values()));
+    }
+}

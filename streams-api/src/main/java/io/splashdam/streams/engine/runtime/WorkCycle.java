@@ -1,0 +1,109 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.streams.engine.metrics.ThreadMetrics;
+import io.splashdam.streams.engine.runtime.CommitSchedule.Pressure;
+import io.splashdam.streams.engine.runtime.CommitSchedule.Step;
+import java.time.InstantSource;
+
+/**
+ * Does one round of a stream thread's work: punctuate, poll, process, commit. A round takes at most {@value
+ * #MAX_WAIT_MS} ms if there is nothing to do, and otherwise about one {@link Turn} and one record.
+ *
+ * <p>Owned by the stream thread. It is replaced together with its engine.
+ */
+final class WorkCycle {
+    static final long MAX_WAIT_MS = 100;
+
+    private final ThreadTasks tasks;
+    private final Engine engine;
+    private final RecordSource source;
+    private final CommitSchedule schedule;
+    private final InstantSource clock;
+    private final ThreadMetrics metrics;
+    private boolean isPaused;
+    private boolean isAwaitingCalls;
+
+    WorkCycle(ThreadTasks tasks, CommitSchedule schedule, InstantSource clock, ThreadMetrics metrics) {
+        this.tasks = tasks;
+        this.engine = tasks.engine();
+        this.source = tasks.source();
+        this.schedule = schedule;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /** @param isPausing true if what has been processed is committed, and nothing else is processed */
+    void run(boolean isPausing) {
+        isPaused = isPausing;
+        metrics.begin();
+        punctuate();
+        boolean hasRead = poll();
+        process();
+        commitIfDue(hasRead);
+    }
+
+    /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */
+    private void punctuate() {
+        if (!isPaused && !isAwaitingCalls && engine.punctuate(clock.millis())) {
+            metrics.punctuated();
+        }
+    }
+
+    /**
+     * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
+     */
+    private boolean poll() {
+        source.pause(engine.partitionsToPause());
+        SourceBatch batch = source.poll(waitMs());
+        boolean hasRead = batch != null;
+        int records = 0;
+        for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
+            records += batch.records().count();
+            engine.add(batch);
+        }
+        metrics.polled(records);
+        return hasRead;
+    }
+
+    private long waitMs() {
+        if (mayProcess() && engine.hasNext()) {
+            return 0;
+        }
+        long commitMs = tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work()) : MAX_WAIT_MS;
+        return Math.min(MAX_WAIT_MS, Math.min(commitMs, engine.asyncDueInMs()));
+    }
+
+    /** While the group is rebalancing, commits have to wait, so the thread stops at its limits. */
+    private boolean mayProcess() {
+        return !isPaused && !isAwaitingCalls && (tasks.canCommit() || engine.pressure() == Pressure.NONE);
+    }
+
+    private void process() {
+        int records = mayProcess() ? engine.processTurn() : 0;
+        if (records > 0) {
+            metrics.processed(records);
+        }
+    }
+
+    private void commitIfDue(boolean hasRead) {
+        Step step = tasks.canCommit() ? schedule.next(clock.millis(), work(), hasRead) : Step.CONTINUE;
+        isAwaitingCalls = step == Step.AWAIT_CALLS;
+        if (step == Step.BEGIN_COMMIT || step == Step.COMMIT) {
+            engine.beginCommit(source::wakeup);
+            if (step == Step.COMMIT) {
+                engine.finishCommit();
+            }
+            schedule.onCommit(clock.millis());
+            metrics.committed();
+        }
+    }
+
+    private CommitSchedule.Work work() {
+        return new CommitSchedule.Work(
+                engine.hasUncommitted(),
+                engine.isCommitting(),
+                engine.hasPendingAsyncCalls(),
+                engine.hasQueued(),
+                isPaused && engine.hasUncommitted() ? Pressure.COMMIT : engine.pressure());
+    }
+}

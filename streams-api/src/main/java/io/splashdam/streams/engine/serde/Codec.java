@@ -1,0 +1,69 @@
+package io.splashdam.streams.engine.serde;
+
+import io.splashdam.state.ByteSink;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts objects of one type to bytes and back, without an array in between. The engine uses a codec wherever the
+ * application has given a serde; see {@link Codecs}. Its main methods are never called with null.
+ *
+ * <p>Equal codecs write the same bytes, so that the engine copies what one has written instead of converting it again.
+ */
+public interface Codec<T> {
+    /** Appends the bytes of an object. */
+    void serialize(T value, ByteSink into);
+
+    /** Reads an object. Throws an unchecked exception if the bytes have another format. */
+    T deserialize(byte[] bytes, int at, int length);
+
+    /**
+     * Appends the bytes of an object for a store. A serde of the application receives the headers and may change them.
+     *
+     * @param headers null if the entry has none of its own
+     */
+    default void serialize(T value, @Nullable Headers headers, ByteSink into) {
+        serialize(value, into);
+    }
+
+    /** Reads an object of a store, with headers as in {@link #serialize(Object, Headers, ByteSink)}. */
+    default T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
+        return deserialize(bytes, at, length);
+    }
+
+    /** Returns true if the methods for null call a serde, which may turn null into bytes or objects and the reverse. */
+    default boolean convertsNull() {
+        return false;
+    }
+
+    /** Appends the bytes of an object that may be null. Returns false if the result is null instead of bytes. */
+    default boolean serializeNullable(@Nullable T value, ByteSink into) {
+        if (value != null) {
+            serialize(value, into);
+        }
+        return value != null;
+    }
+
+    /** Returns the object for a key or value that is null in its record. */
+    default @Nullable T deserializeNull() {
+        return null;
+    }
+
+    /** Returns the name for error messages. */
+    default String name() {
+        return getClass().getSimpleName();
+    }
+
+    /** Returns true if no function can change the objects that this codec reads, so that their bytes remain valid. */
+    default boolean hasImmutableObjects() {
+        return false;
+    }
+
+    /** Returns true if this codec passes the headers of a record to a serde, which may read and change them. */
+    default boolean usesHeaders() {
+        return false;
+    }
+
+    /** Sets the headers for the following calls. Null means that there is no current record. */
+    default void setHeaders(@Nullable Headers headers) {}
+}

@@ -1,0 +1,135 @@
+package io.splashdam.streams.engine.serde;
+
+import io.splashdam.streams.kstream.SessionWindowedDeserializer;
+import io.splashdam.streams.kstream.SessionWindowedSerializer;
+import io.splashdam.streams.kstream.TimeWindowedDeserializer;
+import io.splashdam.streams.kstream.TimeWindowedSerializer;
+import io.splashdam.streams.kstream.Windowed;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the codec for a serde. Kafka's standard serdes are recognized by their classes and replaced. Thread-safe. */
+// A serde and its codec have the same type argument.
+@SuppressWarnings("unchecked")
+public final class Codecs {
+    private Codecs() {}
+
+    /** Returns a codec for the records of a source or a sink. It must be used by one thread only. */
+    public static <T> Codec<T> forTopic(Serde<T> serde, String topic) {
+        return (Codec<T>) of(serde, other -> new TopicCodec<>(other, topic));
+    }
+
+    /** Returns a codec for the entries of a store. The serde receives {@code topic}. */
+    public static <T> Codec<T> forStore(Serde<T> serde, String topic) {
+        return (Codec<T>) of(serde, other -> new StoreCodec<>(other, topic, StoreCodec.NO_HEADERS));
+    }
+
+    /** Returns a codec for the values of a store, after their timestamps. */
+    public static <T> Codec<T> forStoreValues(Serde<T> serde, String topic, boolean hasHeaders) {
+        return hasHeaders ? new HeadersCodec<>(forStore(serde, topic)) : forStore(serde, topic);
+    }
+
+    /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
+    public static Codec<?> withCurrentHeaders(Codec<?> codec, Supplier<Headers> current) {
+        if (codec instanceof HeadersCodec<?> values) {
+            return new HeadersCodec<>(values.inner(), current);
+        }
+        if (codec instanceof WindowedCodec<?> windowed) {
+            return new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.sizeMs());
+        }
+        return codec instanceof StoreCodec<?> calling
+                ? new StoreCodec<>(calling.serde(), calling.topic(), current)
+                : codec;
+    }
+
+    private static Codec<?> of(Serde<?> serde, Function<Serde<?>, Codec<?>> calling) {
+        if (serde instanceof InheritedSerde<?> inherited) {
+            return of(inherited.input(), calling);
+        }
+        if (serde instanceof CodecSerde<?> codec) {
+            return codec;
+        }
+        Serializer<?> serializer = serde.serializer();
+        Deserializer<?> deserializer = serde.deserializer();
+        if (is(serializer, TimeWindowedSerializer.class) && is(deserializer, TimeWindowedDeserializer.class)) {
+            var writer = (TimeWindowedSerializer<Object>) serializer;
+            var reader = (TimeWindowedDeserializer<Object>) deserializer;
+            if (reader == null || !reader.isChangelogTopic()) {
+                Serde<?> inner = sides(writer == null ? null : writer.inner(), reader == null ? null : reader.inner());
+                Long sizeMs = reader == null ? null : reader.getWindowSize();
+                return new WindowedCodec<>(of(inner, calling), sizeMs == null ? Long.MAX_VALUE : sizeMs);
+            }
+        }
+        if (is(serializer, SessionWindowedSerializer.class) && is(deserializer, SessionWindowedDeserializer.class)) {
+            var writer = (SessionWindowedSerializer<Object>) serializer;
+            var reader = (SessionWindowedDeserializer<Object>) deserializer;
+            Serde<?> inner = sides(writer == null ? null : writer.inner(), reader == null ? null : reader.inner());
+            return new WindowedCodec<>(of(inner, calling), WindowedCodec.SESSIONS);
+        }
+        Codec<?> writing = replacement(serializer != null ? serializer : deserializer);
+        Codec<?> reading = replacement(deserializer != null ? deserializer : serializer);
+        return writing != null && writing.equals(reading) ? writing : calling.apply(serde);
+    }
+
+    /** Returns a codec for keys in time windows whose size is given in milliseconds. */
+    public static <T> Codec<Windowed<T>> timeWindowed(Codec<T> keys, long sizeMs) {
+        return new WindowedCodec<>(keys, sizeMs);
+    }
+
+    /** Returns a codec for keys in sessions. */
+    public static <T> Codec<Windowed<T>> sessionWindowed(Codec<T> keys) {
+        return new WindowedCodec<>(keys, WindowedCodec.SESSIONS);
+    }
+
+    /** Returns true if a side of a serde is absent or has exactly this class. */
+    private static boolean is(@Nullable Object side, Class<?> type) {
+        return side == null || side.getClass() == type;
+    }
+
+    private static @Nullable Codec<?> replacement(Object side) {
+        return side instanceof CodecAdapter<?> adapter ? adapter.codec() : StandardCodecs.of(side);
+    }
+
+    /** Combines a serializer and a deserializer. One of them may be null if the serde is used in one direction only. */
+    public static <T> Serde<T> sides(@Nullable Serializer<T> serializer, @Nullable Deserializer<T> deserializer) {
+        if (serializer == null && deserializer == null) {
+            throw new IllegalArgumentException("Expected a serializer or a deserializer, but both are null");
+        }
+        return new Serdes.WrapperSerde<>(serializer, deserializer);
+    }
+
+    /** Returns true if both serdes are known to write the same bytes. Null is the same only as null. */
+    public static boolean isSame(@Nullable Serde<?> one, @Nullable Serde<?> other) {
+        return one == null || other == null
+                ? one == null && other == null
+                : forStore(one, "").equals(forStore(other, ""));
+    }
+
+    /** Returns the name of the format of a standard serde, such as "long". Null if nothing is known about it. */
+    public static @Nullable String format(Serde<?> serde) {
+        return StandardCodecs.format(forStore(serde, ""));
+    }
+
+    /** Returns the number of bytes that follow the key if the serde writes windowed keys, and otherwise 0. */
+    public static int windowBytes(Serde<?> serde) {
+        Serializer<?> serializer = serde.serializer();
+        if (serializer instanceof SessionWindowedSerializer) {
+            return 2 * Long.BYTES;
+        }
+        return serializer instanceof TimeWindowedSerializer ? Long.BYTES : 0;
+    }
+
+    static String name(Serde<?> serde) {
+        Object named = serde;
+        if (serde.getClass() == Serdes.WrapperSerde.class) {
+            named = serde.serializer() != null ? serde.serializer() : serde.deserializer();
+        }
+        return named.getClass().getSimpleName();
+    }
+}

@@ -1,0 +1,64 @@
+package io.splashdam.streams.engine.serde;
+
+import io.splashdam.state.ByteSink;
+import java.util.Arrays;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls an application's serde for the entries of a store.
+ *
+ * @param current returns the headers for entries that have none of their own
+ */
+record StoreCodec<T>(Serde<T> serde, String topic, Supplier<Headers> current) implements Codec<T> {
+    /** A constant, so that the codecs of one serde are equal. */
+    static final Supplier<Headers> NO_HEADERS = RecordHeaders::new;
+
+    @Override
+    public void serialize(T value, ByteSink into) {
+        serialize(value, null, into);
+    }
+
+    @Override
+    public void serialize(T value, @Nullable Headers headers, ByteSink into) {
+        Serializer<T> serializer = serde.serializer();
+        byte[] bytes = hasNone(headers)
+                ? serializer.serialize(topic, value)
+                : serializer.serialize(topic, orCurrent(headers), value);
+        TopicCodec.write(bytes, this, into);
+    }
+
+    @Override
+    public T deserialize(byte[] bytes, int at, int length) {
+        return deserialize(bytes, at, length, null);
+    }
+
+    @Override
+    public T deserialize(byte[] bytes, int at, int length, @Nullable Headers headers) {
+        byte[] copy = Arrays.copyOfRange(bytes, at, at + length);
+        return hasNone(headers)
+                ? serde.deserializer().deserialize(topic, copy)
+                : serde.deserializer().deserialize(topic, orCurrent(headers), copy);
+    }
+
+    /**
+     * Returns true if the methods without headers have to be called. Given empty headers, the serde of a schema registry
+     * may put the id of the schema there, where it would be lost.
+     */
+    private boolean hasNone(@Nullable Headers headers) {
+        return headers == null && current == NO_HEADERS;
+    }
+
+    private Headers orCurrent(@Nullable Headers headers) {
+        return headers != null ? headers : current.get();
+    }
+
+    @Override
+    public String name() {
+        return Codecs.name(serde);
+    }
+}

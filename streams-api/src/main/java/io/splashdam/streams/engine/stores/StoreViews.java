@@ -1,0 +1,87 @@
+package io.splashdam.streams.engine.stores;
+
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.stores.typed.TypedStore;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.processor.StateStore;
+import java.util.Objects;
+import org.apache.kafka.common.IsolationLevel;
+
+/** Creates typed views of stores. */
+public final class StoreViews {
+    private StoreViews() {}
+
+    /**
+     * Returns a view with everything that the store keeps, for the store's own thread.
+     *
+     * @param dropped called for each entry that is too old to be put
+     */
+    public static StateStore of(
+            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+        StateStore direct = DirectStore.of(store);
+        return direct != null
+                ? direct
+                : of(
+                        StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs),
+                        ValueForm.of(store.spec()),
+                        dropped);
+    }
+
+    /** Returns a view like {@link #of}, but of the values alone. */
+    public static StateStore plain(
+            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+        StateStore direct = DirectStore.of(store);
+        if (direct != null) {
+            return direct instanceof TypedStore<?, ?, ?> typed ? typed.withoutTimestamps() : direct;
+        }
+        return of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), ValueForm.PLAIN, dropped);
+    }
+
+    /** Returns a view like {@link #of}, but without headers. */
+    public static StateStore timestamped(
+            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+        ValueForm form = store.spec().layout().hasTimestamp() ? ValueForm.TIMESTAMPED : ValueForm.PLAIN;
+        StateStore direct = DirectStore.of(store);
+        return direct != null
+                ? direct
+                : of(StoreAccess.ofTask(store, keySerde, valueSerde, windowSizeMs), form, dropped);
+    }
+
+    /** Returns the view for other threads than the store's own. Processors get it for a global store. */
+    public static StateStore ofShared(SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs) {
+        return ofShared(shared.read(KeyValueStore::spec), shared, keySerde, valueSerde, windowSizeMs);
+    }
+
+    /**
+     * Returns such a view of a store whose specification is known. It is the application's own store if the engine
+     * cannot read that.
+     */
+    public static StateStore ofShared(
+            StoreSpec spec, SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs) {
+        if (StoreTypes.isOpaque(spec)) {
+            return shared.read(store -> Objects.requireNonNull(DirectStore.of(store)));
+        }
+        return of(StoreAccess.ofShared(spec, shared, keySerde, valueSerde, windowSizeMs), ValueForm.of(spec));
+    }
+
+    /** Returns a view whose values have a form that the store supports. */
+    public static StateStore of(StoreAccess access, ValueForm form) {
+        return of(access, form, () -> {});
+    }
+
+    private static StateStore of(StoreAccess access, ValueForm form, Runnable dropped) {
+        return switch (access.spec().shape().kind()) {
+            case KEY_VALUE -> access.writable() != null ? KeyValueView.of(access, form) : SharedView.of(access, form);
+            case WINDOW -> WindowedViews.ofWindows(access, form);
+            case SESSION -> WindowedViews.ofSessions(access, form);
+            case VERSIONED -> VersionedViews.ofPartition(access, dropped);
+        };
+    }
+
+    /** Returns a read-only view like another one, whose type the caller names. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    static <S> S readOnly(StoreAccess access, ValueForm form, IsolationLevel level) {
+        return (S) of(access.readOnly(level), form);
+    }
+}

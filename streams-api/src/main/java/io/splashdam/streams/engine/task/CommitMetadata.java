@@ -1,0 +1,66 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.state.ByteSink;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The metadata of a committed offset, in the format of Kafka Streams, so that either library can continue a task of
+ * the other.
+ *
+ * <pre>
+ *   Base64 of   version 2:1  partition time:8  [ count:4 ( length:4 store time:8 )* ]
+ * </pre>
+ *
+ * @param partitionTimeMs the largest timestamp of the partition's processed records, or {@link TaskProgress#NONE}
+ * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so
+ */
+public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
+    /** Metadata without times. */
+    public static final CommitMetadata NONE = new CommitMetadata(TaskProgress.NONE, Map.of());
+
+    private static final byte VERSION = 2;
+
+    /** Parses metadata. Anything else, such as the empty text of an offset that a tool has set, contains no times. */
+    public static CommitMetadata decode(String text) {
+        try {
+            ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
+            byte version = bytes.get();
+            if (version < 1 || version > VERSION) {
+                return NONE;
+            }
+            long partitionTimeMs = bytes.getLong();
+            Map<String, Long> emittedMs = new TreeMap<>();
+            for (int left = bytes.hasRemaining() ? bytes.getInt() : 0; left > 0; left--) {
+                int length = bytes.getInt();
+                String store = new String(bytes.array(), bytes.position(), length, StandardCharsets.UTF_8);
+                emittedMs.put(store, bytes.position(bytes.position() + length).getLong());
+            }
+            return new CommitMetadata(partitionTimeMs, emittedMs);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
+            return NONE;
+        }
+    }
+
+    public String encode() {
+        ByteSink bytes = new ByteSink(16);
+        bytes.writeByte(VERSION);
+        bytes.writeLong(partitionTimeMs);
+        if (!emittedMs.isEmpty()) {
+            bytes.writeInt(emittedMs.size());
+        }
+        emittedMs.forEach((store, timeMs) -> {
+            byte[] name = store.getBytes(StandardCharsets.UTF_8);
+            bytes.writeInt(name.length);
+            bytes.write(name, 0, name.length);
+            bytes.writeLong(timeMs);
+        });
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), bytes.size()));
+    }
+}

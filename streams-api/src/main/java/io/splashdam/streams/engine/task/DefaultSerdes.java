@@ -1,0 +1,62 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.serde.ConfiguredSerde;
+import io.splashdam.streams.engine.serde.InheritedSerde;
+import io.splashdam.streams.errors.TopologyException;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the application's default serdes and its settings.
+ *
+ * @param key used where the topology has no key serde; null if there is no default
+ * @param value used where the topology has no value serde; null if there is no default
+ * @param appConfigs the settings of the application, which processors can read
+ */
+public record DefaultSerdes(
+        @Nullable Serde<?> key, @Nullable Serde<?> value, Map<String, Object> appConfigs) {
+    /** Copies the settings, so that they cannot be changed. */
+    public DefaultSerdes {
+        appConfigs = Map.copyOf(appConfigs);
+    }
+
+    /** Creates default serdes without application settings. */
+    public DefaultSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value) {
+        this(key, value, Map.of());
+    }
+
+    /**
+     * Returns {@code chosen}, or the default serde for keys if it is null. Throws a {@link TopologyException} that
+     * names {@code node} if there is neither.
+     */
+    public Serde<?> key(String node, @Nullable Serde<?> chosen) {
+        return present("key", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(key));
+    }
+
+    /**
+     * Returns {@code chosen}, or the default serde for values if it is null. Throws a {@link TopologyException} that
+     * names {@code node} if there is neither.
+     */
+    public Serde<?> value(String node, @Nullable Serde<?> chosen) {
+        return present("value", node, chosen != null ? chosen : ConfiguredSerde.newInstanceOf(value));
+    }
+
+    /** Returns the key serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
+    Serde<?> outputKey(String node, @Nullable Serde<?> chosen) {
+        return key(node, chosen instanceof InheritedSerde && key != null ? null : chosen);
+    }
+
+    /** Returns the value serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
+    Serde<?> outputValue(String node, @Nullable Serde<?> chosen) {
+        return value(node, chosen instanceof InheritedSerde && value != null ? null : chosen);
+    }
+
+    private static Serde<?> present(String what, String node, @Nullable Serde<?> serde) {
+        if (serde == null) {
+            throw new TopologyException(node + " has no " + what + " serde; name one with Consumed, Grouped,"
+                    + " Materialized or Produced, or set default." + what + ".serde");
+        }
+        return serde;
+    }
+}

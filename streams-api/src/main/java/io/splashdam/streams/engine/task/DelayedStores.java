@@ -1,0 +1,53 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the stores that a record may reach only when the next commit begins, because an upstream table caches it or an
+ * upstream operator waits for an asynchronous call. Used by the thread that builds the task.
+ */
+final class DelayedStores {
+    private final Set<String> holdingNodes = new HashSet<>();
+    private final Map<String, Set<String>> tableWriters = new HashMap<>();
+
+    /** Records that a node may hold records until the commit. */
+    void addHolding(String node) {
+        holdingNodes.add(node);
+    }
+
+    /** Records that a node writes a table. Other nodes that are connected to its store are then assumed to read it. */
+    void addTableWriter(String node, String store) {
+        tableWriters.computeIfAbsent(store, any -> new HashSet<>()).add(node);
+    }
+
+    /** Returns the names of the delayed stores. */
+    Set<String> of(SubTopology part) {
+        Set<String> behind = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(holdingNodes);
+        while (!open.isEmpty()) {
+            part.childrenOf(open.remove()).stream()
+                    .map(TopologyNode::name)
+                    .filter(behind::add)
+                    .forEach(open::add);
+        }
+        Set<String> delayed = new HashSet<>();
+        for (TopologyNode node : part.nodes()) {
+            if (node instanceof ProcessorNode processor && behind.contains(node.name())) {
+                for (String store : processor.stores()) {
+                    if (tableWriters.getOrDefault(store, Set.of(node.name())).contains(node.name())) {
+                        delayed.add(store);
+                    }
+                }
+            }
+        }
+        return delayed;
+    }
+}

@@ -1,0 +1,307 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
+import io.splashdam.streams.engine.processor.TransformerContext;
+import io.splashdam.streams.errors.DeserializationExceptionHandler;
+import io.splashdam.streams.errors.ErrorHandlerContext;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.ProcessingExceptionHandler;
+import io.splashdam.streams.errors.ProductionExceptionHandler;
+import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
+import io.splashdam.streams.processor.ProcessorContext;
+import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.processor.api.Record;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the application's exception handlers for records that cannot be read, processed or written. Their dead-letter
+ * records are written in the same commit as all other outputs.
+ *
+ * <p>Exceptions that are {@linkplain OperatorFailureHandler#isFatal not caused by the record} always stop the
+ * application.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class FailurePolicy implements OperatorFailureHandler {
+    private static final byte[] NOTHING = {};
+
+    private final TaskId taskId;
+    private final TaskProgress taskProgress;
+    private final ExceptionHandlers handlers;
+    private final Outputs outputs;
+    private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
+    private int partitionWithoutKey;
+
+    FailurePolicy(TaskId taskId, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
+        this.taskId = taskId;
+        this.taskProgress = taskProgress;
+        this.handlers = handlers;
+        this.outputs = outputs;
+    }
+
+    /**
+     * Returns true if records must be deserialized when they enter the task, so that the handler can skip unreadable
+     * ones. Returns false if an unreadable record stops the application anyway.
+     */
+    boolean isDeserializingEagerly() {
+        return !handlers.failsReading() || hasDeadLettersOnFailure();
+    }
+
+    /** Returns the handler for the exceptions of operators, or null if every exception stops the application. */
+    @Nullable
+    OperatorFailureHandler failureHandler() {
+        return handlers.failsProcessing() && !hasDeadLettersOnFailure() ? null : this;
+    }
+
+    /** Returns true if the default handlers must be called too, because their dead letters would be written. */
+    private boolean hasDeadLettersOnFailure() {
+        return handlers.deadLetterTopic() != null && outputs.writesWithoutCommit();
+    }
+
+    /**
+     * Handles a record that cannot be deserialized, or whose timestamp cannot be extracted. Returns normally if the
+     * record is to be skipped.
+     *
+     * @throws OperatorFailure if the application is to stop
+     */
+    void handleUnreadable(OperatorContext node, Row in, Exception cause) {
+        Exception reason = cause instanceof UnreadableRecord unreadable ? unreadable.failure() : cause;
+        String source = node.name();
+        ErrorHandlerContext context = describe(source, in, TransformerContext.at(node, in));
+        byte[] key = context.sourceRawKey();
+        byte[] value = context.sourceRawValue();
+        ConsumerRecord<byte[], byte[]> record = new ConsumerRecord<>(
+                Objects.requireNonNull(context.topic()),
+                context.partition(),
+                context.offset(),
+                context.timestamp(),
+                TimestampType.CREATE_TIME,
+                key == null ? -1 : key.length,
+                value == null ? -1 : value.length,
+                key,
+                value,
+                context.headers(),
+                Optional.empty());
+        DeserializationExceptionHandler.Response response =
+                ask(source, in.origin(), cause, () -> handlers.deserialization().handleError(context, record, reason));
+        if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
+            throw stop(new OperatorFailure(source, in.origin(), cause), response.deadLetterQueueRecords());
+        }
+        skip(source, response.deadLetterQueueRecords());
+    }
+
+    @Override
+    public void handleFailure(String operator, Row in, Exception cause) {
+        callHandler(operator, in.origin(), describe(operator, in), cause, record(in));
+    }
+
+    @Override
+    public void handlePunctuationFailure(String operator, Exception cause) {
+        callHandler(operator, null, describePunctuation(operator), cause, null);
+    }
+
+    private void callHandler(
+            String operator,
+            @Nullable Origin origin,
+            ErrorHandlerContext context,
+            Exception cause,
+            @Nullable Record<?, ?> record) {
+        if (OperatorFailureHandler.isFatal(cause)) {
+            throw new OperatorFailure(operator, origin, cause);
+        }
+        ProcessingExceptionHandler.Response response =
+                ask(operator, origin, cause, () -> handlers.processing().handleError(context, record, cause));
+        if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
+            throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
+        }
+        skip(operator, response.deadLetterQueueRecords());
+    }
+
+    private static @Nullable Record<?, ?> record(Row in) {
+        try {
+            return new Record<>(in.key().get(), in.value().get(), in.timestampMs(), new RecordHeaders(in.headers()));
+        } catch (UnreadableRecord e) {
+            // The exception was caused by deserializing this record.
+            return null;
+        }
+    }
+
+    /**
+     * Handles a record whose key or value cannot be serialized. Returns normally if the record is to be skipped.
+     *
+     * @throws OperatorFailure if the application is to stop
+     */
+    void handleUnserializable(String sink, String topic, Row in, Exception cause, SerializationExceptionOrigin origin) {
+        if (OperatorFailureHandler.isFatal(cause)) {
+            throw new OperatorFailure(sink, in.origin(), cause);
+        }
+        ProducerRecord<Object, Object> record = new ProducerRecord<>(
+                topic, null, in.timestampMs(), in.key().get(), in.value().get(), new RecordHeaders(in.headers()));
+        ErrorHandlerContext context = describe(sink, in);
+        decide(
+                sink,
+                in.origin(),
+                cause,
+                () -> handlers.production().handleSerializationError(context, record, cause, origin));
+    }
+
+    /**
+     * Handles a record that its topic does not accept. Returns normally if the record is to be skipped.
+     *
+     * @throws OperatorFailure if the application is to stop
+     */
+    void handleRejected(String sink, Row in, ProducerRecord<byte[], byte[]> record, Exception cause) {
+        ErrorHandlerContext context = describe(sink, in);
+        decide(sink, in.origin(), cause, () -> handlers.production().handleError(context, record, cause));
+    }
+
+    /** Returns false if a record that is refused after it was sent stops the application, and has no dead letter. */
+    boolean handlesRefusals() {
+        return !handlers.failsWriting() || hasDeadLettersOnFailure();
+    }
+
+    /** Returns the handler for a record that is being sent. As in Kafka Streams, it does not keep the source record. */
+    SinkTarget.RefusalHandler refusalHandler(String sink, Row in) {
+        Origin origin = in.origin();
+        Origin position = origin == null ? null : Origin.at(origin.partition(), origin.offset());
+        long timestampMs = in.timestampMs();
+        return (record, cause) -> {
+            Row refused = new Row(
+                    Field.NULL,
+                    Field.NULL,
+                    timestampMs,
+                    List.of(record.headers().toArray()),
+                    position);
+            handleRejected(sink, refused, record, cause);
+        };
+    }
+
+    private void decide(
+            String sink,
+            @Nullable Origin origin,
+            Exception cause,
+            Supplier<ProductionExceptionHandler.Response> handler) {
+        ProductionExceptionHandler.Response response = ask(sink, origin, cause, handler);
+        if (response.result() != ProductionExceptionHandler.Result.RESUME) {
+            throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
+        }
+        skip(sink, response.deadLetterQueueRecords());
+    }
+
+    /** Calls a handler. Stops the application if it throws an exception or returns null. */
+    private static <R> R ask(String operator, @Nullable Origin origin, Exception cause, Supplier<R> handler) {
+        R response;
+        try {
+            response = handler.get();
+        } catch (Exception e) {
+            // Handlers in Kotlin and Scala can throw checked exceptions.
+            throw handlerFailed(operator, origin, cause, "threw " + e, e);
+        }
+        if (response == null) {
+            throw handlerFailed(operator, origin, cause, "returned null instead of a response", null);
+        }
+        return response;
+    }
+
+    private static OperatorFailure handlerFailed(
+            String operator, @Nullable Origin origin, Exception cause, String what, @Nullable Exception thrown) {
+        IllegalStateException handlerFailure =
+                new IllegalStateException("its exception handler " + what + " while it handled " + cause, thrown);
+        handlerFailure.addSuppressed(cause);
+        return new OperatorFailure(operator, origin, handlerFailure);
+    }
+
+    /** Describes the failed row by the source record from which it was made. */
+    private ErrorHandlerContext describe(String operator, Row in) {
+        return describe(operator, in, null);
+    }
+
+    private ErrorHandlerContext describe(String operator, Row in, @Nullable ProcessorContext task) {
+        Origin origin = in.origin();
+        // If a table or a join has held the record back, its source record is no longer available.
+        boolean hasRecord = origin != null && origin.hasRecord();
+        return new DefaultErrorHandlerContext(
+                task,
+                origin == null ? null : origin.topic(),
+                origin == null ? -1 : origin.partition().partition(),
+                origin == null ? -1 : origin.offset(),
+                new RecordHeaders(in.headers()),
+                operator,
+                taskId,
+                in.timestampMs(),
+                origin != null && hasRecord ? origin.rawKey() : in.key().copyOfBytes(),
+                origin != null && hasRecord ? origin.rawValue() : in.value().copyOfBytes());
+    }
+
+    private ErrorHandlerContext describePunctuation(String operator) {
+        return new DefaultErrorHandlerContext(
+                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null);
+    }
+
+    /** Writes the dead letters of a failure if that is possible without a commit, and returns the failure. */
+    private OperatorFailure stop(OperatorFailure failure, List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        try {
+            if (outputs.writesWithoutCommit()) {
+                deadLetters.forEach(this::write);
+            }
+        } catch (Exception e) {
+            Objects.requireNonNull(failure.getCause()).addSuppressed(e);
+        }
+        return failure;
+    }
+
+    private void skip(String node, List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        taskProgress.dropCounter(node).run();
+        deadLetters.forEach(this::write);
+    }
+
+    private void write(ProducerRecord<byte[], byte[]> letter) {
+        Outputs.TopicOutput topic = deadLetterTopics.computeIfAbsent(letter.topic(), outputs::topic);
+        byte[] key = letter.key();
+        byte[] value = letter.value();
+        Integer chosen = letter.partition();
+        Long timestamp = letter.timestamp();
+        List<Header> headers = List.of(letter.headers().toArray());
+        topic.append(
+                chosen != null ? chosen : partition(key, topic),
+                timestamp != null ? timestamp : taskProgress.wallClockMs(),
+                key == null ? NOTHING : key,
+                0,
+                key == null ? -1 : key.length,
+                value == null ? NOTHING : value,
+                0,
+                value == null ? -1 : value.length,
+                headers);
+    }
+
+    private int partition(byte @Nullable [] key, SinkTarget topic) {
+        if (topic.hasProducer()) {
+            return SinkTarget.ANY_PARTITION;
+        }
+        int partitions = topic.partitionCount();
+        if (key != null) {
+            return PartitionHash.partition(key, 0, key.length, partitions);
+        }
+        partitionWithoutKey = (partitionWithoutKey + 1) % partitions;
+        return partitionWithoutKey;
+    }
+}

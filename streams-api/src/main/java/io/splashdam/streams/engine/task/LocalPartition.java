@@ -1,0 +1,95 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An in-memory partition of a repartition topic. It collects records with new keys from any task, and passes them to
+ * the task that owns these keys, within the same process and the same commit.
+ *
+ * <p>Owned by the stream thread.
+ */
+public final class LocalPartition {
+    /** Records are delivered between two input records, unless a single one causes more than this. */
+    private static final int MAX_BYTES = 4 << 20;
+
+    private final LocalPartitions all;
+    private final int index;
+    private final TopicPartition partition;
+    private final RecordBatch pending = new RecordBatch();
+
+    // For each pending record, where its input record was read. An error message names this position.
+    private @Nullable TopicPartition[] read = new TopicPartition[1];
+    private long[] readOffsets = new long[1];
+
+    private long pendingBytes;
+    private @Nullable TaskInput reader;
+
+    LocalPartition(LocalPartitions all, int index, TopicPartition partition) {
+        this.all = all;
+        this.index = index;
+        this.partition = partition;
+    }
+
+    /** Sets the input of the task that reads this partition. Must be called before the first record is added. */
+    public void setReader(TaskInput input) {
+        reader = input;
+    }
+
+    void add(Row serialized) {
+
+        pending.add(serialized);
+        Origin origin = serialized.origin();
+        onAdded(origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
+    }
+
+    void add(RecordBatch from, int row, TopicPartition readFrom, long readOffset) {
+
+        pending.add(from, row);
+        onAdded(readFrom, readOffset);
+    }
+
+    // References are written only if they change, because the garbage collector has to track each write.
+    @SuppressWarnings("ReferenceEquality")
+    private void onAdded(@Nullable TopicPartition readFrom, long readOffset) {
+        int row = pending.count() - 1;
+        if (row == read.length) {
+            read = Arrays.copyOf(read, 2 * row);
+            readOffsets = Arrays.copyOf(readOffsets, 2 * row);
+        }
+        if (read[row] != readFrom) {
+            read[row] = readFrom;
+        }
+        readOffsets[row] = readOffset;
+        long bytes = pending.sizeBytes();
+        if (row == 0) {
+            all.onFilled(index);
+        }
+        all.onAdded(bytes - pendingBytes);
+        pendingBytes = bytes;
+        if (bytes > MAX_BYTES) {
+            deliver();
+        }
+    }
+
+    /** Lets the reading task process the pending records. They never come back to this partition. */
+    void deliver() {
+        TaskInput input = reader;
+        if (input == null) {
+            throw new IllegalStateException("Expected a task that reads " + partition + ", but there is none");
+        }
+        try {
+            for (int row = 0; row < pending.count(); row++) {
+                input.read(pending, row, partition, read[row], readOffsets[row]);
+                input.process();
+            }
+        } finally {
+            pending.clear();
+            pendingBytes = 0;
+        }
+    }
+}

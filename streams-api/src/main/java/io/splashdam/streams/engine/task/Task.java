@@ -1,0 +1,453 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.DeferringOperator;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.StatelessOperator;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WatermarkSource;
+import io.splashdam.streams.engine.serde.HeadersCodec;
+import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoredHeaders;
+import io.splashdam.state.VersionChanges;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.TaskId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one sub-topology for one partition.
+ *
+ * <p>Owned by the thread that runs it. Created by {@link TaskBuilder}.
+ */
+public final class Task implements AutoCloseable {
+    /** Well below the default of {@code message.timestamp.after.max.ms}, which is one hour. */
+    private static final long MAX_CHANGE_AHEAD_MS = 600_000;
+
+    private final TaskId id;
+    private final Map<String, TaskInput> sources;
+
+    /** Creates a source for a topic (the second argument) at the node that reads another one. */
+    private final BiFunction<String, String, TaskInput> sourceLike;
+
+    private final Map<String, Operator> operators;
+    private final List<Map<String, Operator>> stages = new ArrayList<>();
+    private final List<DeferringOperator> deferring;
+    private final @Nullable StateStores stores;
+    private final Map<String, Outputs.TopicOutput> changelogs;
+    private final TaskProgress taskProgress;
+    private final Punctuations punctuations;
+    private final TaskPosition position;
+    private long forwardedWatermarkMs = TaskProgress.NONE;
+    private long lastPunctuationMs = TaskProgress.NONE;
+
+    Task(
+            TaskId id,
+            Map<String, TaskInput> sources,
+            BiFunction<String, String, TaskInput> sourceLike,
+            Map<String, Integer> stageOf,
+            Map<String, Operator> operators,
+            @Nullable StateStores stores,
+            Map<String, Outputs.TopicOutput> changelogs,
+            TaskProgress taskProgress,
+            Punctuations punctuations) {
+        this.id = id;
+        this.position = new TaskPosition(id.partition());
+        this.sources = sources;
+        this.sourceLike = sourceLike;
+        this.operators = operators;
+        operators.forEach((name, operator) -> {
+            int stage = stageOf.getOrDefault(name, 0);
+            while (stages.size() <= stage) {
+                stages.add(new LinkedHashMap<>());
+            }
+            stages.get(stage).put(name, operator);
+        });
+        this.deferring = operators.values().stream()
+                .filter(DeferringOperator.class::isInstance)
+                .map(DeferringOperator.class::cast)
+                .toList();
+        this.stores = stores;
+        this.changelogs = changelogs;
+        this.taskProgress = taskProgress;
+        this.punctuations = punctuations;
+    }
+
+    /** Returns the id of the task. */
+    public TaskId id() {
+        return id;
+    }
+
+    /** Returns the input offsets that the stores reflect. */
+    public TaskPosition position() {
+        return position;
+    }
+
+    /** Returns the stores of the task, or null if it has none. */
+    public @Nullable StateStores stores() {
+        return stores;
+    }
+
+    /** Continues from the metadata of the committed offset of an input. Called before the first record. */
+    public void resume(TaskInput input, CommitMetadata committed) {
+        input.resume(committed.partitionTimeMs());
+        taskProgress.resume(committed.partitionTimeMs(), committed.emittedMs());
+    }
+
+    /** Continues from the stream time of an earlier run. Called before the first record. */
+    public void resumeStreamTime(long timeMs) {
+        taskProgress.advanceStreamTime(timeMs);
+    }
+
+    /** See {@link TaskProgress#streamTimeMs}. */
+    public long streamTimeMs() {
+        return taskProgress.streamTimeMs();
+    }
+
+    /**
+     * Returns the metadata for the offset of an input with this partition time. Called after the task has been flushed.
+     */
+    public CommitMetadata commitMetadata(long partitionTimeMs) {
+        return new CommitMetadata(partitionTimeMs, taskProgress.emittedMs());
+    }
+
+    /** Lets the source node that reads {@code known} read another topic as well. */
+    public void addTopic(String known, String topic) {
+        sources.put(topic, sourceLike.apply(known, topic));
+    }
+
+    /** Returns the input for records of a topic. */
+    public TaskInput source(String topic) {
+        TaskInput source = sources.get(topic);
+        if (source == null) {
+            throw new IllegalArgumentException(
+                    "Expected task " + id + " to read one of " + sources.keySet() + ", but found " + topic);
+        }
+        return source;
+    }
+
+    /**
+     * Sets the wall-clock time and runs the punctuations that are due.
+     *
+     * @return true if a punctuation was called
+     * @throws OperatorFailure if the user's code throws an exception
+     */
+    public boolean advanceWallClock(long nowMs) {
+        taskProgress.wallClock(nowMs);
+        boolean hasRun = punctuations.runByWallClock(nowMs);
+        lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
+        return hasRun;
+    }
+
+    /** Returns true if event time advances with watermarks in this task. */
+    public boolean usesWatermarks() {
+        return taskProgress.usesWatermarks();
+    }
+
+    /** Returns the inputs of the task's watermark. May be called only if {@link #usesWatermarks} returns true. */
+    public CombinedWatermark watermarks() {
+        return taskProgress.watermarks();
+    }
+
+    /**
+     * Called when the task begins to read its partition of a topic. If the source has watermarks, the partition becomes
+     * an input of the task's watermark.
+     */
+    public void startReading(String topic) {
+        Watermarks of = source(topic).watermarks();
+        if (of != null) {
+            taskProgress.watermarks().addSource(topic, of, taskProgress.wallClockMs());
+            operators.values().forEach(operator -> {
+                if (operator instanceof WatermarkSource watermarkSource) {
+                    watermarkSource.restore(topic, taskProgress.watermarks());
+                }
+            });
+        }
+    }
+
+    /**
+     * Passes the task's watermark to all operators, upstream operators first.
+     *
+     * @return true if an operator has forwarded records
+     * @throws OperatorFailure if the user's code throws an exception
+     */
+    public boolean advanceWatermark() {
+        long watermarkMs = taskProgress.watermarks().watermarkMs();
+        if (watermarkMs <= forwardedWatermarkMs) {
+            return false;
+        }
+        forwardedWatermarkMs = watermarkMs;
+        boolean hasForwarded = false;
+        for (Map.Entry<String, Operator> each : operators.entrySet()) {
+            try {
+                hasForwarded |= each.getValue().onWatermark(watermarkMs);
+            } catch (OperatorFailure e) {
+                throw e;
+            } catch (Exception e) {
+                throw new OperatorFailure(each.getKey(), null, e);
+            }
+        }
+        taskProgress.onWatermark(watermarkMs);
+        return hasForwarded | punctuations.runByStreamTime(watermarkMs);
+    }
+
+    /**
+     * Notifies an operator that the input has ended; see {@link Operator#endInput}.
+     *
+     * @return true if anything has changed
+     * @throws OperatorFailure if the user's code throws an exception
+     */
+    public boolean endInput(String node) {
+        Operator operator = operators.get(node);
+        try {
+            return operator != null && operator.endInput();
+        } catch (OperatorFailure e) {
+            throw e;
+        } catch (Exception e) {
+            throw new OperatorFailure(node, null, e);
+        }
+    }
+
+    /**
+     * Returns true if the task has no state, and writes only to in-memory partitions. It may then process its records on
+     * another thread than the one that commits, if its exception handlers write nothing.
+     */
+    public boolean isStateless() {
+        return stores == null
+                && !usesWatermarks()
+                && operators.values().stream()
+                        .allMatch(operator -> operator instanceof StatelessOperator || exchangeOf(operator) != null);
+    }
+
+    /** Returns true if stream time closes windows, removes entries or causes punctuations in this task. */
+    public boolean dependsOnStreamTime() {
+        return punctuations.hasAnyByStreamTime()
+                || (stores != null && stores.all().stream().anyMatch(Task::hasRetention));
+    }
+
+    private static boolean hasRetention(KeyValueStore store) {
+        return store.spec().shape().kind() != StoreShape.Kind.KEY_VALUE || store.expiry() != null;
+    }
+
+    /** Makes the task add the next records for in-memory partitions to {@code results} instead. */
+    public void collectInto(ExchangeResults results) {
+        for (Operator operator : operators.values()) {
+            LocalExchange exchange = exchangeOf(operator);
+            if (exchange != null) {
+                exchange.collectInto(results);
+            }
+        }
+    }
+
+    private static @Nullable LocalExchange exchangeOf(Operator operator) {
+        return operator instanceof TopicSink sink ? sink.exchange() : null;
+    }
+
+    /** Returns true if the task has operators that may hold records during asynchronous calls. */
+    public boolean hasDeferringOperators() {
+        return !deferring.isEmpty();
+    }
+
+    /**
+     * Forwards the held records whose asynchronous calls have completed.
+     *
+     * @return true if records were forwarded
+     * @throws OperatorFailure if the user's code throws an exception, or an asynchronous call has failed
+     */
+    public boolean forwardDeferred() {
+        boolean hasForwarded = false;
+        for (DeferringOperator operator : deferring) {
+            hasForwarded |= operator.forwardReady();
+        }
+        return hasForwarded;
+    }
+
+    /** Returns true if no operator holds records. */
+    public boolean isIdle() {
+        return deferring.stream().allMatch(DeferringOperator::isIdle);
+    }
+
+    /** Returns true if the task should receive no more records for now. */
+    public boolean isSaturated() {
+        for (DeferringOperator operator : deferring) {
+            if (operator.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the time at which {@link #forwardDeferred} must be called even if the thread has not been woken up, in
+     * terms of {@link io.splashdam.streams.engine.operator.TaskThread#nowMs}. {@code Long.MAX_VALUE} means never.
+     */
+    public long nextDueMs() {
+        return deferring.stream().mapToLong(DeferringOperator::nextDueMs).min().orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns how many times {@link #flush} must be called for a commit. */
+    public int flushStages() {
+        return stages.size();
+    }
+
+    /**
+     * Flushes the operators of one stage, upstream operators first. The stage of an operator is the number of
+     * repartitionings before it.
+     */
+    public void flush(int stage) {
+        if (stage >= stages.size()) {
+            return;
+        }
+        stages.get(stage).forEach((name, operator) -> {
+            try {
+                operator.flush();
+            } catch (OperatorFailure e) {
+                throw e;
+            } catch (Exception e) {
+                throw new OperatorFailure(name, null, e);
+            }
+        });
+    }
+
+    /**
+     * Appends all changes since the last commit to the changelogs: the last value of each key, or every version in a
+     * versioned store. Returns the number of changes.
+     */
+    public int writeChangelogs() {
+        int changes = 0;
+        if (stores != null) {
+            stores.writeThrough();
+            for (KeyValueStore store : stores.all()) {
+                Outputs.TopicOutput changelog = changelogs.get(store.name());
+                if (changelog != null) {
+                    writeChangelog(store, changelog);
+                    changes += store.dirtyCount();
+                } else if (store.spec().sourceTopic() != null) {
+                    changes += store.dirtyCount();
+                }
+            }
+        }
+        lastPunctuationMs = TaskProgress.NONE;
+        return changes;
+    }
+
+    /**
+     * Returns a time that is not before those of the records and punctuations that have changed the stores, unless it
+     * is so far in the future that a broker may reject it. The record with that time may not have changed any store.
+     */
+    private long changeTimeMs() {
+        long timeMs = lastPunctuationMs;
+        for (TaskInput source : sources.values()) {
+            timeMs = Math.max(timeMs, source.partitionTimeMs());
+        }
+        long nowMs = taskProgress.wallClockMs();
+        return timeMs == TaskProgress.NONE || timeMs - nowMs > MAX_CHANGE_AHEAD_MS ? nowMs : timeMs;
+    }
+
+    private void writeChangelog(KeyValueStore store, Outputs.TopicOutput changelog) {
+        VersionChanges versions = store.versionChanges();
+        if (versions != null) {
+            versions.forEach((timeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> changelog.append(
+                    id.partition(), timeMs, bytes, keyAt, keyLength, bytes, valueAt, valueLength, List.of()));
+            return;
+        }
+        byte[] arena = store.arena();
+        int prefixBytes = store.spec().layout().prefixBytes();
+        int keyPrefixBytes = store.spec().shape().prefixBytes();
+        ByteBuffer view = ByteBuffer.wrap(arena);
+        long changeTimeMs = changeTimeMs();
+        for (int i = 0; i < store.dirtyCount(); i++) {
+            int slot = store.dirtySlot(i);
+            int valueLength = store.valueLength(slot);
+            boolean hasTimestamp = valueLength >= 0 && store.spec().layout().hasTimestamp();
+            int keyAt = store.keyAt(slot) + keyPrefixBytes;
+            int keyLength = store.keyLength(slot) - keyPrefixBytes;
+            int valueAt = store.valueAt(slot) + prefixBytes;
+            List<Header> headers = List.of();
+            if (store.spec().hasHeadersAt(arena, store.keyAt(slot), store.keyLength(slot))) {
+                headers = HeadersCodec.ofChange(store, slot);
+                valueAt = valueLength < 0 ? valueAt : StoredHeaders.end(arena, valueAt);
+            }
+            // The retention of the changelog depends on the timestamps. The time in a key may be later than its
+            // record's.
+            changelog.append(
+                    id.partition(),
+                    hasTimestamp
+                            ? view.getLong(store.valueAt(slot))
+                            : Math.max(changeTimeMs, store.spec().shape().timeMs(arena, keyAt, keyLength)),
+                    arena,
+                    keyAt,
+                    keyLength,
+                    arena,
+                    valueAt,
+                    valueLength < 0 ? -1 : store.valueAt(slot) + valueLength - valueAt,
+                    headers);
+        }
+    }
+
+    /** Returns the changelogs by the names of their stores. */
+    public Map<String, Outputs.TopicOutput> changelogs() {
+        return changelogs;
+    }
+
+    /** Called when a commit of everything processed so far has begun. Later changes belong to the next commit. */
+    public void onCommitBegun() {
+        taskProgress.clearCommitRequest();
+        if (stores != null) {
+            stores.onCommitBegun();
+            position.onCommitBegun();
+        }
+    }
+
+    /** Called when the log has committed. Sets the position of each store in its changelog. */
+    public void onCommitted(Map<String, Long> positions, long nowMs) {
+        if (stores != null) {
+            stores.commit(new LinkedHashMap<>(positions), nowMs);
+            position.onCommitted();
+        }
+    }
+
+    /**
+     * Returns the number of records that were dropped since the task was created: those that were too late for their
+     * window, had no key or value that an operator needs, or were skipped by an exception handler.
+     */
+    public long droppedCount() {
+        return taskProgress.droppedCount();
+    }
+
+    /** See {@link TaskProgress#addDroppedTo}. */
+    public void addDroppedTo(Map<String, Long> byNode) {
+        taskProgress.addDroppedTo(byNode);
+    }
+
+    /** Returns true if the task should commit at once, because its stores have reached their heap limit. */
+    public boolean isFull() {
+        return stores != null && stores.isFull();
+    }
+
+    /** Returns true if an operator has requested a commit since the last one. */
+    public boolean isCommitRequested() {
+        return taskProgress.isCommitRequested();
+    }
+
+    @Override
+    public void close() {
+        try {
+            operators.values().forEach(Operator::close);
+        } finally {
+            if (stores != null) {
+                stores.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,467 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.DeferringOperator;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.RowTopicExtractor;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.TaskThread;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.stores.QuerySettings;
+import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.time.CombinedWatermark;
+import io.splashdam.streams.engine.topology.FlushStages;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.processor.TaskId;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a task from its sub-topology. Each instance builds one task and is used by the thread that starts it. */
+public final class TaskBuilder {
+    private final ProcessorTopology topology;
+    private final SubTopology part;
+    private final int partition;
+    private final Environment environment;
+    private final Map<String, Output> outputs = new HashMap<>();
+    private final Map<String, Operator> operators = new LinkedHashMap<>();
+    private final TaskProgress taskProgress;
+    private final Map<String, Object> shared = new HashMap<>();
+    private final DelayedStores delayedStores = new DelayedStores();
+    private final Map<String, Header> changelogHeaders = new HashMap<>();
+    private final FailurePolicy policy;
+    private final Punctuations punctuations;
+
+    /**
+     * Holds the environment of a task.
+     *
+     * @param handlers decide what happens to records that cannot be read, processed or written
+     * @param localPartitions the in-memory partitions of the thread; null if repartition topics are topics of
+     *     the log
+     * @param logTopic returns the name of a topic in the log for its name in the topology
+     * @param changelogTopic returns the name of a store's changelog
+     * @param shared returns a global store by its name, or null if there is none
+     * @param stateDir returns the directory of the task, which need not exist
+     * @param nowMs the wall-clock time in milliseconds since 1970
+     * @param thread the thread that runs the task
+     */
+    public record Environment(
+            String applicationId,
+            Outputs outputs,
+            DefaultSerdes serdes,
+            ExceptionHandlers handlers,
+            StreamsMetrics metrics,
+            boolean isCaching,
+            @Nullable LocalPartitions localPartitions,
+            UnaryOperator<String> logTopic,
+            Function<String, String> changelogTopic,
+            Function<String, @Nullable SharedStore> shared,
+            Supplier<File> stateDir,
+            long nowMs,
+            TaskThread thread) {}
+
+    /** Creates a builder for the task that runs a sub-topology for one partition. */
+    public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
+        this.partition = partition;
+        this.taskProgress = new TaskProgress(
+                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null);
+        this.policy = new FailurePolicy(
+                new TaskId(part.id(), partition),
+                taskProgress,
+                environment.handlers().forTask(),
+                environment.outputs());
+        this.punctuations = new Punctuations(policy.failureHandler());
+        this.topology = topology;
+        this.part = part;
+        this.environment = environment;
+    }
+
+    /**
+     * Checks that every source, sink and store has serdes. Called before anything is opened.
+     *
+     * @throws TopologyException if a serde is missing
+     */
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes) {
+        check(topology, serdes, true);
+    }
+
+    /**
+     * Checks that every source, sink and store has serdes.
+     *
+     * @param isLocal true if records are repartitioned in memory, so that values that are never read need no serde
+     */
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean isLocal) {
+        List<SubTopology> all = new ArrayList<>(topology.subTopologies());
+        all.addAll(topology.globals());
+        for (SubTopology part : all) {
+            for (SourceNode source : part.sources()) {
+                serdes.key(source.name(), source.keySerde());
+                if (!isLocal || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
+                    serdes.value(source.name(), source.valueSerde());
+                }
+            }
+            for (StoreSpec store : part.stores()) {
+                serdes.key(
+                        "store " + store.name(),
+                        topology.storeSerdes(store.name()).key());
+                serdes.value(
+                        "store " + store.name(),
+                        topology.storeSerdes(store.name()).value());
+            }
+            for (SinkNode sink : part.sinks()) {
+                serdes.key(sink.name(), sink.keySerde());
+                if (!isLocal || !isValueless(topology, sink.topic())) {
+                    serdes.value(sink.name(), sink.valueSerde());
+                }
+            }
+        }
+    }
+
+    /**
+     * Builds the task.
+     *
+     * @param stores the restored stores; null if the sub-topology has none
+     * @throws TopologyException if a serde is missing
+     */
+    public Task build(@Nullable StateStores stores) {
+        taskProgress.wallClock(environment.nowMs());
+        if (stores != null
+                && QuerySettings.allowsCommittedReads(environment.serdes().appConfigs())) {
+            stores.all().forEach(KeyValueStore::allowCommittedReads);
+        }
+
+        for (TopologyNode topologyNode : part.nodes()) {
+            outputs.put(topologyNode.name(), new Output(policy.failureHandler()));
+        }
+        Map<String, TaskInput> sources = new LinkedHashMap<>();
+        for (TopologyNode topologyNode : part.nodes()) {
+            if (topologyNode instanceof SourceNode source) {
+                source.topics().forEach(topic -> sources.put(topic, source(source, topic)));
+            } else if (topologyNode instanceof ProcessorNode processor) {
+                join(topologyNode, operator(processor, stores));
+            } else if (topologyNode instanceof SinkNode sink) {
+                join(topologyNode, sink(sink));
+            }
+        }
+        Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
+        for (StoreSpec store : part.stores()) {
+            if (store.hasOwnChangelog()) {
+                String topic = environment.changelogTopic().apply(store.name());
+                Outputs.TopicOutput changelog = environment.outputs().topic(topic);
+                Header header = changelogHeaders.get(store.name());
+                changelogs.put(
+                        store.name(), header == null ? changelog : new OutputWithHeader(changelog, List.of(header)));
+            }
+        }
+        Task task = new Task(
+                new TaskId(part.id(), partition),
+                sources,
+                this::sourceLike,
+                // Records that go through repartition topics belong to a later commit, so that one stage is enough.
+                environment.localPartitions() == null ? Map.of() : FlushStages.of(topology),
+                operators,
+                stores,
+                changelogs,
+                taskProgress,
+                punctuations);
+        if (stores != null) {
+            setPositions(task, stores);
+        }
+        return task;
+    }
+
+    private void setPositions(Task task, StateStores stores) {
+        Set<String> delayed = delayedStores.of(part);
+        for (KeyValueStore store : stores.all()) {
+            store.setInputPosition(task.position().ofStore(store.spec().isLogged(), delayed.contains(store.name())));
+        }
+    }
+
+    private Output output(String node) {
+        Output output = outputs.get(node);
+        if (output == null) {
+            throw new IllegalStateException("Expected an output of node " + node + ", but found none");
+        }
+        return output;
+    }
+
+    private void join(TopologyNode topologyNode, Operator operator) {
+        operators.put(topologyNode.name(), operator);
+        if (operator instanceof DeferringOperator) {
+            delayedStores.addHolding(topologyNode.name());
+        }
+        boolean isGuarded = topologyNode instanceof ProcessorNode processor
+                && processor.operator() instanceof OperatorFactory factory
+                && factory.runsUserCode();
+        topologyNode.parents().forEach(parent -> output(parent).add(topologyNode.name(), operator, isGuarded));
+    }
+
+    private TaskInput sourceLike(String known, String topic) {
+        return part.sources().stream()
+                .filter(source -> source.topics().contains(known))
+                .map(source -> source(source, topic))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Expected a source of " + known + ", but found none"));
+    }
+
+    private TaskInput source(SourceNode source, String topic) {
+        RecordFormat format = format(source.name(), topic, source.keySerde(), source.valueSerde());
+        return new TaskInput(source, contextOf(source), format, policy);
+    }
+
+    private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        DefaultSerdes serdes = environment.serdes();
+        return new RecordFormat(
+                Codecs.forTopic(serdes.key(node, keySerde), topicInLog(topic)),
+                environment.localPartitions() != null && isValueless(topology, topic)
+                        ? OmittedValueSerde.INSTANCE
+                        : Codecs.forTopic(serdes.value(node, valueSerde), topicInLog(topic)),
+                topology.hasChangeValues(topic));
+    }
+
+    /** Returns the context of a source, which is connected to no store. */
+    private OperatorContext contextOf(SourceNode source) {
+        return new Context(
+                new ProcessorNode(source.name(), List.of(source.name()), PassThrough.factory(), List.of()), null);
+    }
+
+    /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */
+    private String topicInLog(String topic) {
+        return topology.isRepartition(topic) ? environment.applicationId() + "-" + topic : topic;
+    }
+
+    private Operator operator(ProcessorNode node, @Nullable StateStores stores) {
+        if (!(node.operator() instanceof OperatorFactory factory)) {
+            throw new TopologyException("processor " + node.name() + " has no operator");
+        }
+        return factory.create(new Context(node, stores));
+    }
+
+    private Operator sink(SinkNode sink) {
+        DefaultSerdes serdes = environment.serdes();
+        if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
+            Serde<?> keySerde = serdes.outputKey(sink.name(), sink.keySerde());
+            Serde<?> valueSerde = serdes.outputValue(sink.name(), sink.valueSerde());
+            return new DynamicTopicSink(topics, topic -> {
+                RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
+                return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
+            });
+        }
+        String topic = sink.topic();
+        List<LocalPartition> local = environment.localPartitions() == null
+                ? null
+                : environment.localPartitions().of(topic);
+        SinkTarget target = local != null
+                ? new LocalExchange(local)
+                : environment.outputs().topic(environment.logTopic().apply(topic));
+        RecordFormat format = topology.isRepartition(topic)
+                ? format(sink.name(), topic, sink.keySerde(), sink.valueSerde())
+                : format(
+                        sink.name(),
+                        topic,
+                        serdes.outputKey(sink.name(), sink.keySerde()),
+                        serdes.outputValue(sink.name(), sink.valueSerde()));
+        return new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
+    }
+
+    /** Returns true if no operator behind a repartition topic reads values. */
+    private static boolean isValueless(ProcessorTopology topology, String topic) {
+        if (!topology.isRepartition(topic)) {
+            return false;
+        }
+        for (SubTopology part : topology.subTopologies()) {
+            for (SourceNode source : part.sources()) {
+                if (source.topics().contains(topic)
+                        && !part.childrenOf(source.name()).stream().allMatch(TaskBuilder::ignoresValues)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean ignoresValues(TopologyNode topologyNode) {
+        return topologyNode instanceof ProcessorNode processor
+                && processor.operator() instanceof OperatorFactory factory
+                && factory.ignoresValues();
+    }
+
+    private final class Context implements OperatorContext {
+        private final ProcessorNode node;
+        private final @Nullable StateStores stores;
+
+        Context(ProcessorNode node, @Nullable StateStores stores) {
+            this.node = node;
+            this.stores = stores;
+        }
+
+        @Override
+        public String name() {
+            return node.name();
+        }
+
+        @Override
+        public String applicationId() {
+            return environment.applicationId();
+        }
+
+        @Override
+        public Map<String, Object> appConfigs() {
+            return environment.serdes().appConfigs();
+        }
+
+        @Override
+        public File stateDir() {
+            return environment.stateDir().get();
+        }
+
+        @Override
+        public StreamsMetrics metrics() {
+            return environment.metrics();
+        }
+
+        @Override
+        public String taskId() {
+            return new TaskId(part.id(), partition).toString();
+        }
+
+        @Override
+        public int partition() {
+            return partition;
+        }
+
+        @Override
+        public @Nullable SharedStore sharedStore(String name) {
+            return environment.shared().apply(name);
+        }
+
+        @Override
+        // The same name is always used with the same type.
+        @SuppressWarnings("unchecked")
+        public <T> T shared(String name, Supplier<T> factory) {
+            return (T) shared.computeIfAbsent(name, any -> factory.get());
+        }
+
+        @Override
+        public TaskProgress progress() {
+            return taskProgress;
+        }
+
+        @Override
+        public Punctuations punctuations() {
+            return punctuations;
+        }
+
+        @Override
+        public TaskThread thread() {
+            return environment.thread();
+        }
+
+        @Override
+        public @Nullable OperatorFailureHandler failureHandler() {
+            // The upstream operator may have replaced the handler for its children.
+            return TaskBuilder.this.output(node.parents().get(0)).failureHandler();
+        }
+
+        @Override
+        public Output output() {
+            return TaskBuilder.this.output(node.name());
+        }
+
+        @Override
+        public KeyValueStore store(String name) {
+            if (stores == null || !node.stores().contains(name)) {
+                throw new TopologyException("processor " + node.name() + " is not connected to store " + name
+                        + "; name it where the processor is added, or with connectProcessorAndStateStores");
+            }
+            return stores.store(name);
+        }
+
+        @Override
+        public void setChangelogHeader(String store, Header header) {
+            changelogHeaders.put(store, header);
+        }
+
+        @Override
+        public Codec<?> storeKeyCodec(String name) {
+            return keyCodec(name, topology.storeSerdes(name).key());
+        }
+
+        @Override
+        public long storeWindowSizeMs(String name) {
+            return topology.storeSerdes(name).windowSizeMs();
+        }
+
+        @Override
+        public Codec<?> storeValueCodec(String name) {
+            return valueCodec(name, topology.storeSerdes(name).value());
+        }
+
+        @Override
+        public void declareTable(String store, boolean isHeldUntilCommit) {
+            delayedStores.addTableWriter(node.name(), store);
+            if (isHeldUntilCommit) {
+                delayedStores.addHolding(node.name());
+            }
+        }
+
+        @Override
+        public boolean isCaching() {
+            return environment.isCaching()
+                    // Event time would overtake changes that are held back until the commit.
+                    && !taskProgress.usesWatermarks();
+        }
+
+        @Override
+        public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
+            return Codecs.forStore(
+                    environment.serdes().key(node.name(), chosen), topology.storeTopic(applicationId(), store));
+        }
+
+        @Override
+        public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
+            return Codecs.forStoreValues(
+                    environment.serdes().value(node.name(), chosen),
+                    topology.storeTopic(applicationId(), store),
+                    topology.hasHeaders(store));
+        }
+
+        @Override
+        public Serde<?> defaultKeySerde() {
+            return environment.serdes().key(node.name(), null);
+        }
+
+        @Override
+        public Serde<?> defaultValueSerde() {
+            return environment.serdes().value(node.name(), null);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.OperatorFailureHandler;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.RowTimestampExtractor;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.topology.Relocation;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.List;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the records of one topic into a task. Each record is first {@linkplain #read read}, so that the caller can
+ * compare its timestamp with those of other topics, and then {@linkplain #process processed}.
+ *
+ * <p>Owned by the task's thread.
+ */
+public final class TaskInput {
+    /** The keys of so many records are announced at a time; see {@link Operator#readAhead}. */
+    private static final int READ_AHEAD_RECORDS = 256;
+
+    private final OperatorContext source;
+    private final Output output;
+    private final TaskProgress progress;
+    private final Runnable countDropped;
+    private final Punctuations punctuations;
+    private final RecordFormat format;
+    private final @Nullable RowTimestampExtractor extractor;
+    private final @Nullable Watermarks watermarks;
+    private final FailurePolicy policy;
+
+    /** False if keys and values are deserialized only when an operator needs them. */
+    private final boolean isEager;
+
+    /** The record that has been read, as it is in its batch. */
+    private final Row raw = Row.reusable();
+
+    private final Origin origin = Origin.unknown().withRecord(raw.key(), raw.value());
+
+    /** The same record as the operators receive it. Null if it is to be dropped. */
+    private @Nullable Row next;
+
+    /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
+    private @Nullable Exception failure;
+
+    private long partitionTimeMs = TaskProgress.NONE;
+
+    TaskInput(SourceNode node, OperatorContext source, RecordFormat format, FailurePolicy policy) {
+        this.source = source;
+        this.output = source.output();
+        this.progress = source.progress();
+        this.countDropped = source.dropCounter();
+        this.punctuations = source.punctuations();
+        this.format = format;
+        this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
+        this.watermarks = node.watermarks();
+        this.policy = policy;
+        this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
+    }
+
+    /** Returns the watermarks of the source, or null if it has none. */
+    @Nullable
+    Watermarks watermarks() {
+        return watermarks;
+    }
+
+    /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
+    long partitionTimeMs() {
+        return partitionTimeMs;
+    }
+
+    void resume(long committedTimeMs) {
+        partitionTimeMs = committedTimeMs;
+    }
+
+    /** Reads a record of the log and returns its timestamp. The batch must not change until it has been processed. */
+    public long read(RecordBatch batch, int index, TopicPartition partition, long offset) {
+        return read(batch, index, partition, partition, offset);
+    }
+
+    /** Reads a record that may have come through an exchange; see {@link Origin} for the parameters. */
+    long read(RecordBatch batch, int index, TopicPartition partition, @Nullable TopicPartition read, long readOffset) {
+        if (index % READ_AHEAD_RECORDS == 0 && index + 1 < batch.count()) {
+            int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
+            output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
+        }
+        batch.keys().wrap(index, format.key(), raw.key());
+        batch.values().wrap(index, format.value(), raw.value());
+        raw.reuse(batch.timestampMs(index), batch.headers(index), origin.moveTo(partition, read, readOffset));
+        Row row;
+        try {
+            row = prepare();
+        } catch (Exception e) {
+            failure = e;
+            next = raw;
+            return Math.max(0, partitionTimeMs);
+        }
+        if (next != row) {
+            next = row;
+        }
+        return row == null ? TaskProgress.NONE : row.timestampMs();
+    }
+
+    /** Returns a record with its objects and its timestamp, or null if it is to be dropped. */
+    private @Nullable Row prepare() {
+        if (format.hasChanges() && raw.value().isNull()) {
+            // A change always has a value. Records without one were written by someone else.
+            return null;
+        }
+        Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
+        row = isEager ? deserialize(row) : row;
+        if (origin.offset() == Origin.NO_OFFSET || format.hasChanges()) {
+            return row;
+        }
+        if (extractor != null) {
+            long timestampMs = extractor.timeMs(origin, row, partitionTimeMs);
+            return timestampMs < 0 ? null : row.withTimestamp(timestampMs);
+        }
+        if (row.timestampMs() < 0) {
+            throw new IllegalArgumentException("A record of " + origin.topic() + " has the negative timestamp "
+                    + row.timestampMs()
+                    + ". Its producer is older than version 0.10, or has set this timestamp. Choose an extractor with"
+                    + " Consumed.withTimestampExtractor, for example LogAndSkipOnInvalidTimestamp or"
+                    + " UsePartitionTimeOnInvalidTimestamp");
+        }
+        return row;
+    }
+
+    /** Deserializes a record. Serdes receive its headers, and their changes of them are kept. */
+    private Row deserialize(Row row) {
+        Headers headers = format.usesHeaders() ? new RecordHeaders(row.headers()) : null;
+        Field old = row.oldValue();
+        Field key = deserialize(row.key(), format.key(), headers);
+        // In a change, null means that the value is absent, so the serde is not asked.
+        boolean isValueRead = format.hasValues() && (old == null || !row.value().isNull());
+        Field value = isValueRead ? deserialize(row.value(), format.value(), headers) : row.value();
+        if (old != null && !old.isNull()) {
+            // A deserializer may have removed the headers that it has read.
+            old = deserialize(old, format.value(), new RecordHeaders(row.headers()));
+        }
+        return headers == null
+                ? row
+                : new Row(key, value, old, row.timestampMs(), List.of(headers.toArray()), row.origin(), false);
+    }
+
+    private static Field deserialize(Field field, Codec<?> codec, @Nullable Headers headers) {
+        codec.setHeaders(headers);
+        try {
+            if (field.isNull()) {
+                return Field.of(codec.deserializeNull());
+            }
+            field.get();
+            return field;
+        } catch (Exception e) {
+            throw e instanceof UnreadableRecord unreadable ? unreadable : new UnreadableRecord(codec, 0, e);
+        } finally {
+            codec.setHeaders(null);
+        }
+    }
+
+    /**
+     * Passes the record that has been read through all operators, and then runs the punctuations that it makes due.
+     *
+     * @throws OperatorFailure if the user's code throws an exception that stops the application
+     */
+    public void process() {
+        Row row = next;
+        if (row == null) {
+            countDropped.run();
+        } else if (failure != null) {
+            Exception cause = failure;
+            failure = null;
+            reject(cause);
+        } else {
+            partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
+            progress.advanceStreamTime(row.timestampMs());
+            output.forward(row);
+            if (!progress.usesWatermarks()) {
+                punctuations.runByStreamTime(progress.streamTimeMs());
+            }
+        }
+    }
+
+    private void reject(Exception cause) {
+        // Kafka Streams has no handler for the exceptions of a timestamp extractor.
+        boolean isOfExtractor = extractor != null && !Relocation.IS_RELOCATED && !OperatorFailureHandler.isFatal(cause);
+        if (!(cause instanceof UnreadableRecord) && !isOfExtractor) {
+            throw new OperatorFailure(source.name(), raw.origin(), cause);
+        }
+        policy.handleUnreadable(source, raw, cause);
+    }
+}

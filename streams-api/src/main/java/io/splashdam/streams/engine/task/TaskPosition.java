@@ -1,0 +1,84 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.InputPosition;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tracks the input offsets that the stores of a task reflect. It is updated after each turn of the thread.
+ *
+ * <pre>
+ *   started ─► processed ─commit begins─► flushed ─commit ends─► committed
+ * </pre>
+ *
+ * <p>Written by the task's thread, and read by any thread. The maps are replaced, and never changed.
+ */
+public final class TaskPosition {
+    private final int partition;
+    private volatile Map<TopicPartition, Long> started = Map.of();
+    private volatile Map<TopicPartition, Long> processed = Map.of();
+    private volatile Map<TopicPartition, Long> flushed = Map.of();
+    private volatile Map<TopicPartition, Long> committed = Map.of();
+
+    TaskPosition(int partition) {
+        this.partition = partition;
+    }
+
+    /** Records the committed offset from which an input is read. The restored stores reflect all records before it. */
+    public void onStarted(TopicPartition input, long nextOffset) {
+        if (nextOffset > 0) {
+            started = with(started, input, nextOffset - 1);
+        }
+    }
+
+    /** Records the offset of the last record of an input that has been processed. */
+    public void onProcessed(TopicPartition input, long lastOffset) {
+        processed = with(processed, input, lastOffset);
+    }
+
+    private static Map<TopicPartition, Long> with(
+            Map<TopicPartition, Long> offsets, TopicPartition input, long offset) {
+        Map<TopicPartition, Long> copy = new HashMap<>(offsets);
+        copy.put(input, offset);
+        return copy;
+    }
+
+    void onCommitBegun() {
+        flushed = processed;
+    }
+
+    void onCommitted() {
+        committed = flushed;
+    }
+
+    /**
+     * Returns the position of a store.
+     *
+     * @param isRestored false if the store may have lost what was processed before the start
+     * @param isDelayed true if records may reach the store only when a commit begins
+     */
+    InputPosition ofStore(boolean isRestored, boolean isDelayed) {
+        return new InputPosition() {
+            @Override
+            public int partition() {
+                return partition;
+            }
+
+            @Override
+            public Map<String, Map<Integer, Long>> offsets(boolean isCommitted) {
+                Map<TopicPartition, Long> all = new HashMap<>(isRestored ? started : Map.of());
+                all.putAll(isCommitted ? committed : isDelayed ? flushed : processed);
+                return byTopic(all);
+            }
+        };
+    }
+
+    /** Groups offsets by topic and partition. */
+    public static Map<String, Map<Integer, Long>> byTopic(Map<TopicPartition, Long> offsets) {
+        Map<String, Map<Integer, Long>> grouped = new HashMap<>();
+        offsets.forEach((input, offset) ->
+                grouped.computeIfAbsent(input.topic(), any -> new HashMap<>()).put(input.partition(), offset));
+        return grouped;
+    }
+}

@@ -1,0 +1,171 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import java.util.List;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes records and writes them to a topic, or to its replacement in memory. Records that cannot be written go to
+ * the exception handlers.
+ *
+ * <p>Owned by the task's thread.
+ */
+final class TopicSink implements Operator {
+    /**
+     * Records without a key go to the next partition after so many bytes, as with the producer's sticky partitioner.
+     */
+    private static final int STICKY_BYTES = 16 << 10;
+
+    private final SinkNode node;
+    private final String topic;
+    private final SinkTarget target;
+    private final RecordFormat format;
+    private final FailurePolicy policy;
+    private final @Nullable RowPartitioner partitioner;
+
+    /** The number of bytes at the end of a key that do not influence its partition. */
+    private final int keyEndBytes;
+
+    private final boolean usesHeaders;
+    private final boolean isHandlingRefusals;
+    private final ChangeCodec changes = new ChangeCodec();
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final Row out = Row.reusable();
+    private long bytesWithoutKey;
+
+    /** @param taskPartition the partition of the task, at which the records without a key begin */
+    TopicSink(
+            SinkNode node,
+            String topic,
+            SinkTarget target,
+            RecordFormat format,
+            FailurePolicy policy,
+            int taskPartition) {
+        this.node = node;
+        this.topic = topic;
+        this.target = target;
+        this.format = format;
+        this.policy = policy;
+        this.partitioner = node.partitioner() instanceof RowPartitioner chosen ? chosen : null;
+        this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
+        this.isHandlingRefusals = target.hasProducer() && policy.handlesRefusals();
+        this.usesHeaders = format.usesHeaders();
+        this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
+    }
+
+    /** Returns the exchange to which the sink writes, or null if it writes to the log. */
+    @Nullable
+    LocalExchange exchange() {
+        return target instanceof LocalExchange exchange ? exchange : null;
+    }
+
+    @Override
+    public void process(Row in) {
+        if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in) || !isAccepted(in, out)) {
+            return;
+        }
+        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, target.partitionCount());
+        if (chosen == null) {
+            append(partition(out), in, out);
+            return;
+        }
+        for (int partition : chosen) {
+            append(partition, in, out);
+        }
+    }
+
+    private void append(int partition, Row in, Row out) {
+        if (isHandlingRefusals) {
+            target.append(partition, out, policy.refusalHandler(node.name(), in));
+        } else {
+            target.append(partition, out);
+        }
+    }
+
+    /** Fills {@link #out} with bytes, and the headers that the serdes have added. Returns false to skip the record. */
+    private boolean serialize(Row in) {
+        Headers headers = usesHeaders ? new RecordHeaders(in.headers()) : null;
+        if (usesHeaders) {
+            format.key().setHeaders(headers);
+            format.value().setHeaders(headers);
+        }
+        SerializationExceptionOrigin side = SerializationExceptionOrigin.KEY;
+        try {
+            serialize(in.key(), format.key(), key, out.key());
+            side = SerializationExceptionOrigin.VALUE;
+            serializeValue(in);
+        } catch (Exception e) {
+            policy.handleUnserializable(node.name(), topic, in, e, side);
+            return false;
+        }
+        out.reuse(in.timestampMs(), headers == null ? in.headers() : List.of(headers.toArray()), in.origin());
+        return true;
+    }
+
+    private void serializeValue(Row in) {
+        if (!format.hasValues()) {
+            out.value().wrap(value.array(), 0, in.value().isNull() ? -1 : 0, format.value());
+        } else if (format.hasChanges()) {
+            value.clear();
+            changes.encode(in, format.value(), value);
+            out.value().wrap(value.array(), 0, value.size(), format.value());
+        } else {
+            serialize(in.value(), format.value(), value, out.value());
+        }
+    }
+
+    private static void serialize(Field field, Codec<?> codec, ByteSink buffer, Field into) {
+        if (field.hasBytes(codec)) {
+            into.wrap(field.bytes(), field.at(), field.length(), codec);
+            return;
+        }
+        buffer.clear();
+        boolean hasBytes = SerdeMismatch.writeNullable(codec, field.get(), buffer);
+        into.wrap(buffer.array(), 0, hasBytes ? buffer.size() : -1, codec);
+    }
+
+    /** Returns false if the topic would reject the record, and the exception handler skips it. */
+    private boolean isAccepted(Row in, Row out) {
+        RuntimeException refusal = target.refusal(out);
+        if (refusal == null) {
+            return true;
+        }
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                topic,
+                null,
+                in.timestampMs(),
+                out.key().copyOfBytes(),
+                out.value().copyOfBytes(),
+                new RecordHeaders(in.headers()));
+        policy.handleRejected(node.name(), in, record, refusal);
+        return false;
+    }
+
+    private int partition(Row out) {
+        Field bytes = out.key();
+        if (keyEndBytes == 0 && target.hasProducer()) {
+            return SinkTarget.ANY_PARTITION;
+        }
+        if (!bytes.isNull()) {
+            int length = Math.max(0, bytes.length() - keyEndBytes);
+            return PartitionHash.partition(bytes.bytes(), bytes.at(), length, target.partitionCount());
+        }
+        int sticky = (int) (bytesWithoutKey / STICKY_BYTES % target.partitionCount());
+        // A step of several partitions could skip some of them for ever.
+        bytesWithoutKey += Math.min(TopicLimits.batchBytes(out), STICKY_BYTES);
+        return sticky;
+    }
+}

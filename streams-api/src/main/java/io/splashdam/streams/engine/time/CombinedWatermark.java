@@ -1,0 +1,158 @@
+package io.splashdam.streams.engine.time;
+
+import io.splashdam.streams.kstream.Watermarks;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the watermark of a task: the minimum of the watermarks of its inputs. An input is a partition that the task
+ * reads, or a task before it.
+ *
+ * <pre>
+ *   input        latest 12:07, bound 5 s   ─► 12:06:55 ─┐
+ *   input        latest 12:03, bound 5 s   ─► 12:02:55 ─┴─► 12:02:55
+ *   input, idle  latest 11:00               ignored; if all inputs are idle, the maximum is used
+ * </pre>
+ *
+ * <p>The watermark never decreases. Owned by the task's thread. The caller passes the wall-clock time.
+ */
+public final class CombinedWatermark {
+    /** The watermark before all inputs have one. */
+    public static final long NONE = -1;
+
+    private final Map<String, Input> inputs = new LinkedHashMap<>();
+    private long combinedMs = NONE;
+    private boolean isIdle;
+
+    private static final class Input {
+        /** How the watermark of a partition is computed; null if the input is a task. */
+        final @Nullable Watermarks source;
+
+        /** For a partition the latest timestamp that has been read, for a task its watermark. */
+        long latestMs = NONE;
+
+        /** When records were last read from the partition, by the wall clock. */
+        long lastReadMs;
+
+        boolean isIdle;
+
+        Input(@Nullable Watermarks source, long nowMs) {
+            this.source = source;
+            this.lastReadMs = nowMs;
+        }
+
+        long watermarkMs(long nowMs) {
+            if (source == null || latestMs == NONE) {
+                return latestMs;
+            }
+            long passedMs = isIdle && source.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
+            return Math.max(NONE, latestMs - source.outOfOrdernessMs() + passedMs);
+        }
+    }
+
+    /** Adds a partition of a source as an input. */
+    public void addSource(String name, Watermarks watermarks, long nowMs) {
+        inputs.put(name, new Input(watermarks, nowMs));
+    }
+
+    /** Adds a task that sends records to this one as an input. */
+    public void addTask(String name) {
+        inputs.put(name, new Input(null, 0));
+    }
+
+    /** Returns true if there is an input with this name. */
+    public boolean has(String name) {
+        return inputs.containsKey(name);
+    }
+
+    private Input input(String name) {
+        Input found = inputs.get(name);
+        if (found == null) {
+            throw new IllegalArgumentException("Expected one of " + inputs.keySet() + ", but found " + name);
+        }
+        return found;
+    }
+
+    /**
+     * Called when records of a partition have been read.
+     *
+     * @param latestMs the latest timestamp of these records
+     * @param nowMs the wall-clock time
+     */
+    public void onRecordsRead(String name, long latestMs, long nowMs) {
+        Input input = input(name);
+        input.latestMs = Math.max(input.latestMs, latestMs);
+        input.lastReadMs = nowMs;
+        input.isIdle = false;
+    }
+
+    /**
+     * Restores the latest timestamp that an earlier run of the task had read. This does not count as activity of the
+     * partition.
+     */
+    public void restore(String name, long latestMs) {
+        Input input = input(name);
+        input.latestMs = Math.max(input.latestMs, latestMs);
+    }
+
+    /** Returns the latest timestamp that has been read from a partition, or {@link #NONE}. */
+    public long latestMs(String name) {
+        return input(name).latestMs;
+    }
+
+    /** Updates the watermark and the idleness of a task before this one. */
+    public void onTaskWatermark(String name, long watermarkMs, boolean isIdleNow) {
+        Input input = input(name);
+        input.latestMs = Math.max(input.latestMs, watermarkMs);
+        input.isIdle = isIdleNow;
+    }
+
+    /**
+     * Computes the watermark at a wall-clock time. Returns true if the watermark or the idleness has changed, so that
+     * the tasks after this one must be informed.
+     *
+     * @param isReadToEnd returns true for a partition that has been read up to its end. An input with unread records is
+     *     slow, not idle.
+     */
+    public boolean combine(long nowMs, Predicate<String> isReadToEnd) {
+        long leastMs = Long.MAX_VALUE;
+        long greatestMs = NONE;
+        boolean isAnyActive = false;
+        for (Map.Entry<String, Input> each : inputs.entrySet()) {
+            Input input = each.getValue();
+            Watermarks source = input.source;
+            if (source != null
+                    && !input.isIdle
+                    && nowMs - input.lastReadMs >= source.idleAfterMs()
+                    && isReadToEnd.test(each.getKey())) {
+                input.isIdle = true;
+            }
+            long watermarkMs = input.watermarkMs(nowMs);
+            greatestMs = Math.max(greatestMs, watermarkMs);
+            if (!input.isIdle) {
+                isAnyActive = true;
+                leastMs = Math.min(leastMs, watermarkMs);
+            }
+        }
+        long nextMs = Math.max(combinedMs, isAnyActive ? leastMs : greatestMs);
+        boolean isChanged = nextMs != combinedMs || isIdle == isAnyActive;
+        combinedMs = nextMs;
+        isIdle = !isAnyActive;
+        return isChanged;
+    }
+
+    /**
+     * Returns the watermark: no more records before this time are expected. {@link #NONE} until all inputs have a
+     * watermark.
+     */
+    public long watermarkMs() {
+        return combinedMs;
+    }
+
+    /** Returns true if all inputs are idle. */
+    public boolean isIdle() {
+        return isIdle;
+    }
+}

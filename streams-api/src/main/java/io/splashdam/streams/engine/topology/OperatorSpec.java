@@ -1,0 +1,12 @@
+package io.splashdam.streams.engine.topology;
+
+/**
+ * Specifies what a processor node does. The graph only stores it; the package {@code operator} creates the operator
+ * from it.
+ */
+public interface OperatorSpec {
+    /** Returns true if the operator emits watermarks, so that the nodes after it use them instead of stream time. */
+    default boolean emitsWatermarks() {
+        return false;
+    }
+}

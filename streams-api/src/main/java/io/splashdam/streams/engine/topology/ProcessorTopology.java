@@ -1,0 +1,203 @@
+package io.splashdam.streams.engine.topology;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.TopologyDescription;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Represents the processing graph of an application. It is created by a {@code StreamsBuilder}, or node by node with
+ * {@code io.splashdam.streams.Topology}, to which nodes can still be added. An application runs an immutable
+ * {@linkplain #snapshot snapshot} of it.
+ */
+public class ProcessorTopology {
+    private final Supplier<TopologyGraph> graph;
+
+    /**
+     * Creates a topology.
+     *
+     * @param graph returns the current state of the graph
+     */
+    protected ProcessorTopology(Supplier<TopologyGraph> graph) {
+        this.graph = graph;
+    }
+
+    ProcessorTopology(TopologyGraph graph) {
+        this(() -> graph);
+    }
+
+    private TopologyGraph graph() {
+        return graph.get();
+    }
+
+    /** Returns an immutable copy of the current state. */
+    public final ProcessorTopology snapshot() {
+        return new ProcessorTopology(graph());
+    }
+
+    /**
+     * Returns a copy in which {@code change} has replaced the sources that tasks read. Used at the start, when more is
+     * known about the topics.
+     */
+    public final ProcessorTopology withSources(UnaryOperator<SourceNode> change) {
+        return new ProcessorTopology(graph().withSources(change));
+    }
+
+    /** Returns a copy in which all nodes, except those of global stores, belong to sub-topology 0. */
+    public final ProcessorTopology merged() {
+        return new ProcessorTopology(graph().merged());
+    }
+
+    /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
+    public final ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
+        return new ProcessorTopology(graph().withStores(change));
+    }
+
+    /** Returns the connectors that must run together with this topology. */
+    public final List<ConnectorRef> connectors() {
+        return graph().connectors();
+    }
+
+    /** Returns a copy without connectors, for callers that run these themselves. */
+    public final ProcessorTopology withoutConnectors() {
+        return new ProcessorTopology(graph().withoutConnectors());
+    }
+
+    /**
+     * Returns the sub-topologies that fill a global store. Each has one source, one processor and one store, and no
+     * task runs it.
+     */
+    public final List<SubTopology> globals() {
+        return graph().globals();
+    }
+
+    /**
+     * Returns the sub-topologies that tasks run, sorted by id. Ids that are missing belong to {@linkplain #globals
+     * global stores}.
+     */
+    public final List<SubTopology> subTopologies() {
+        return graph().subTopologies();
+    }
+
+    /**
+     * Returns the sets of topics that must have equal numbers of partitions, in the order in which their operators were
+     * added.
+     */
+    public final List<Copartition> copartitions() {
+        return graph().copartitions();
+    }
+
+    /**
+     * Returns true if a topic is a repartition topic of this topology. The name is given without the application id.
+     */
+    public final boolean isRepartition(String topic) {
+        return graph().repartitions().containsKey(topic);
+    }
+
+    /**
+     * Returns the repartition topics. They do not exist in the log when repartitioning takes place within the process.
+     */
+    public final Collection<Repartition> repartitions() {
+        return graph().repartitions().values();
+    }
+
+    /** Returns true if the values of a repartition topic contain the old and the new value of a table's row. */
+    public final boolean hasChangeValues(String topic) {
+        Repartition found = graph().repartitions().get(topic);
+        return found != null && found.hasChangeValues();
+    }
+
+    /** Returns the names of all state stores. */
+    public final Set<String> storeNames() {
+        return graph().stores().keySet();
+    }
+
+    /**
+     * Returns the serdes of a store.
+     *
+     * @throws IllegalArgumentException if there is no store with this name
+     */
+    public final StoreSerdes storeSerdes(String store) {
+        StoreSerdes found = graph().storeSerdes().get(store);
+        if (found == null) {
+            throw new IllegalArgumentException("There is no store " + store + "; this topology has " + storeNames()
+                    + ". Name one with Materialized.as");
+        }
+        return found;
+    }
+
+    /** Returns the topics that are read, without the repartition topics of this topology. */
+    public final Set<String> sourceTopics() {
+        Set<String> topics = new LinkedHashSet<>();
+        for (TopologyNode topologyNode : graph().nodes().values()) {
+            if (topologyNode instanceof SourceNode source) {
+                source.topics().stream().filter(topic -> !isRepartition(topic)).forEach(topics::add);
+            }
+        }
+        return topics;
+    }
+
+    /**
+     * Returns the topics that are written, without repartition topics and without topics that are chosen for each
+     * record.
+     */
+    public final Set<String> sinkTopics() {
+        Set<String> topics = new LinkedHashSet<>();
+        for (TopologyNode topologyNode : graph().nodes().values()) {
+            if (topologyNode instanceof SinkNode sink
+                    && sink.topicExtractor() == null
+                    && !isRepartition(sink.topic())) {
+                topics.add(sink.topic());
+            }
+        }
+        return topics;
+    }
+
+    /**
+     * Returns a description of the graph. Its text has the format of Kafka Streams, which existing viewers can read.
+     */
+    public TopologyDescription describe() {
+        return new KafkaStreamsDescription(subTopologies(), globals());
+    }
+
+    @Override
+    public String toString() {
+        return describe().toString();
+    }
+
+    /** Returns the topic that the serdes of a store receive: the source of a global store, and otherwise the changelog. */
+    public final String storeTopic(String applicationId, String store) {
+        for (SubTopology global : globals()) {
+            if (global.stores().stream().anyMatch(each -> each.name().equals(store))) {
+                return global.sources().get(0).topics().get(0);
+            }
+        }
+        return changelogTopic(applicationId, store);
+    }
+
+    /** Returns the topic from which a task's store is restored: its changelog, or the input of a table. */
+    public final String changelogTopic(String applicationId, String store) {
+        StoreSpec spec = graph().stores().get(store);
+        String input = spec == null ? null : spec.sourceTopic();
+        return input != null ? input : applicationId + "-" + store + "-changelog";
+    }
+
+    /** Returns the specification of a store or global store, if a node uses one with this name. */
+    public final Optional<StoreSpec> storeSpec(String store) {
+        return Stream.concat(subTopologies().stream(), globals().stream())
+                .flatMap(part -> part.stores().stream())
+                .filter(spec -> spec.name().equals(store))
+                .findFirst();
+    }
+
+    /** Returns true if the values of a store have headers. */
+    public final boolean hasHeaders(String store) {
+        return storeSpec(store).filter(spec -> spec.layout().hasHeaders()).isPresent();
+    }
+}

@@ -1,0 +1,53 @@
+package io.splashdam.streams.engine.topology;
+
+import io.splashdam.state.StoreSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Describes a set of nodes that are connected without a topic between them. Each task runs them for one partition.
+ *
+ * @param id number of the sub-topology, as in the ids of its tasks
+ * @param nodes the nodes, parents before children
+ * @param stores the stores that the nodes use, sorted by name
+ */
+public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stores) {
+    /** Copies the lists of nodes and stores. */
+    public SubTopology {
+        nodes = List.copyOf(nodes);
+        stores = List.copyOf(stores);
+    }
+
+    /** Returns the nodes that read topics. */
+    public List<SourceNode> sources() {
+        List<SourceNode> sources = new ArrayList<>();
+        for (TopologyNode topologyNode : nodes) {
+            if (topologyNode instanceof SourceNode source) {
+                sources.add(source);
+            }
+        }
+        return sources;
+    }
+
+    /** Returns the nodes that write to topics. */
+    public List<SinkNode> sinks() {
+        List<SinkNode> sinks = new ArrayList<>();
+        for (TopologyNode topologyNode : nodes) {
+            if (topologyNode instanceof SinkNode sink) {
+                sinks.add(sink);
+            }
+        }
+        return sinks;
+    }
+
+    /** Returns the nodes that receive records from the named node, in the order in which they were added. */
+    public List<TopologyNode> childrenOf(String name) {
+        List<TopologyNode> children = new ArrayList<>();
+        for (TopologyNode topologyNode : nodes) {
+            if (topologyNode.parents().contains(name)) {
+                children.add(topologyNode);
+            }
+        }
+        return children;
+    }
+}

@@ -1,0 +1,84 @@
+package io.splashdam.streams.engine.topology;
+
+import io.splashdam.state.StoreSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Splits a graph into sub-topologies. Two nodes belong to the same sub-topology if an edge or a shared store connects
+ * them. An instance is used once.
+ */
+final class SubTopologyPartitioner {
+    private final Map<String, TopologyNode> nodes;
+    private final Map<String, StoreSpec> stores;
+    private final Map<String, String> parents = new HashMap<>();
+
+    SubTopologyPartitioner(Map<String, TopologyNode> nodes, Map<String, StoreSpec> stores) {
+        this.nodes = nodes;
+        this.stores = stores;
+    }
+
+    /**
+     * Returns the sub-topologies. They are numbered as in Kafka Streams: by their first nodes, in the order in which
+     * these were added.
+     */
+    List<SubTopology> subTopologies() {
+        Map<String, String> userOfStore = new HashMap<>();
+        for (TopologyNode topologyNode : nodes.values()) {
+            parents.put(topologyNode.name(), topologyNode.name());
+            topologyNode.parents().forEach(parent -> merge(parent, topologyNode.name()));
+            if (topologyNode instanceof ProcessorNode processor) {
+                for (String store : processor.stores()) {
+                    String user = userOfStore.putIfAbsent(store, topologyNode.name());
+                    if (user != null) {
+                        merge(user, topologyNode.name());
+                    }
+                }
+            }
+        }
+        Map<String, List<TopologyNode>> groups = new LinkedHashMap<>();
+        nodes.values()
+                .forEach(topologyNode -> groups.computeIfAbsent(root(topologyNode.name()), any -> new ArrayList<>()));
+        nodes.values().forEach(topologyNode -> groupOf(groups, topologyNode).add(topologyNode));
+        List<SubTopology> cut = new ArrayList<>();
+        for (List<TopologyNode> group : groups.values()) {
+            cut.add(new SubTopology(cut.size(), group, storesOf(group)));
+        }
+        return cut;
+    }
+
+    private List<TopologyNode> groupOf(Map<String, List<TopologyNode>> groups, TopologyNode topologyNode) {
+        List<TopologyNode> group = groups.get(root(topologyNode.name()));
+        if (group == null) {
+            throw new IllegalStateException("Expected a group of node " + topologyNode.name() + ", but found none");
+        }
+        return group;
+    }
+
+    private List<StoreSpec> storesOf(List<TopologyNode> group) {
+        Map<String, StoreSpec> found = new TreeMap<>();
+        for (TopologyNode topologyNode : group) {
+            if (topologyNode instanceof ProcessorNode processor) {
+                for (String name : processor.stores()) {
+                    for (StoreSpec store = stores.get(name); store != null; store = store.expiry()) {
+                        found.put(store.name(), store);
+                    }
+                }
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    private void merge(String one, String other) {
+        parents.put(root(other), root(one));
+    }
+
+    private String root(String name) {
+        String above = parents.getOrDefault(name, name);
+        return above.equals(name) ? name : root(above);
+    }
+}

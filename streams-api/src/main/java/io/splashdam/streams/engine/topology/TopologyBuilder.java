@@ -1,0 +1,266 @@
+package io.splashdam.streams.engine.topology;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.errors.TopologyException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the nodes and stores of a topology and rejects invalid ones. Not thread-safe. */
+public final class TopologyBuilder {
+    private final Map<String, TopologyNode> nodes = new LinkedHashMap<>();
+    private final Map<String, StoreSpec> stores = new LinkedHashMap<>();
+    private final Map<String, StoreSerdes> storeSerdes = new LinkedHashMap<>();
+    private final Map<String, Repartition> repartitions = new LinkedHashMap<>();
+    private final Map<String, Set<String>> joined = new LinkedHashMap<>();
+    private final Set<String> globalSources = new LinkedHashSet<>();
+    private final Set<String> globalStores = new LinkedHashSet<>();
+    private final List<ConnectorRef> connectors = new ArrayList<>();
+    private boolean isDeferring;
+    private @Nullable TopologyException deferred;
+
+    /**
+     * Defers each {@link TopologyException} until {@link #throwDeferred} is called. The DSL of Kafka Streams reports
+     * conflicts in {@code build()}.
+     */
+    public void defer() {
+        isDeferring = true;
+    }
+
+    /** Throws the first exception that has been deferred, if there is one. Later exceptions are not deferred. */
+    public void throwDeferred() {
+        isDeferring = false;
+        if (deferred != null) {
+            throw deferred;
+        }
+    }
+
+    /** Rejects the topology, now or in {@link #throwDeferred}. */
+    public void reject(String reason) {
+        if (!isDeferring) {
+            throw new TopologyException(reason);
+        }
+        if (deferred == null) {
+            deferred = new TopologyException(reason);
+        }
+    }
+
+    /**
+     * Adds a node.
+     *
+     * @throws TopologyException if the name is already used, a parent is unknown, or another source reads the same
+     *     topic
+     */
+    public TopologyBuilder add(TopologyNode topologyNode) {
+        Objects.requireNonNull(topologyNode.name(), "name cannot be null");
+        if (topologyNode.parents().isEmpty() && !(topologyNode instanceof SourceNode)) {
+            reject("node " + topologyNode.name() + " has no parent; name the nodes that its records come from");
+        }
+        if (nodes.containsKey(topologyNode.name())) {
+            reject("two nodes are named " + topologyNode.name() + "; give one of them another name with Named.as");
+            return this;
+        }
+        for (String parent : topologyNode.parents()) {
+            if (parent.equals(topologyNode.name())) {
+                reject("node " + parent + " is its own parent, which would create a cycle;"
+                        + " name the node that its records come from");
+            }
+            if (!nodes.containsKey(parent)) {
+                reject("node " + topologyNode.name() + " has the unknown parent " + parent + "; add " + parent
+                        + " before it");
+                return this;
+            }
+            if (nodes.get(parent) instanceof SinkNode) {
+                reject("node " + topologyNode.name() + " has the sink " + parent
+                        + " as its parent; a sink has no children: read its topic with another source");
+            }
+        }
+        if (topologyNode instanceof SourceNode source) {
+            checkTopics(source);
+        }
+        if (topologyNode instanceof ProcessorNode processor) {
+            checkStores(processor);
+        }
+        nodes.put(topologyNode.name(), topologyNode);
+        return this;
+    }
+
+    private void checkTopics(SourceNode source) {
+        if (source.topics().isEmpty() && source.pattern() == null) {
+            reject("source " + source.name() + " reads no topic");
+        }
+        for (TopologyNode topologyNode : nodes.values()) {
+            if (topologyNode instanceof SourceNode other) {
+                checkPattern(source, other);
+                checkPattern(other, source);
+                for (String topic : source.topics()) {
+                    if (other.topics().contains(topic)) {
+                        reject("topic " + topic + " is read by " + other.name() + " and by " + source.name()
+                                + "; call stream once and use its result twice");
+                    }
+                }
+            }
+        }
+    }
+
+    private void checkPattern(SourceNode source, SourceNode other) {
+        Pattern pattern = source.pattern();
+        if (pattern == null) {
+            return;
+        }
+        for (String topic : other.topics()) {
+            if (pattern.matcher(topic).matches()) {
+                reject("topic " + topic + " is read by " + other.name()
+                        + " and also matches the pattern " + pattern + " of " + source.name()
+                        + "; use a more specific pattern");
+            }
+        }
+    }
+
+    private void checkStores(ProcessorNode processor) {
+        for (String store : processor.stores()) {
+            if (!stores.containsKey(store)) {
+                reject("processor " + processor.name() + " uses the unknown store " + store
+                        + "; add it before, with addStateStore");
+            }
+            if (globalStores.contains(store)) {
+                reject("processor " + processor.name() + " is connected to the global store " + store
+                        + "; remove the connection: every processor can read global stores without one");
+            }
+        }
+    }
+
+    /**
+     * Adds a state store.
+     *
+     * @throws TopologyException if the name is already used
+     */
+    public TopologyBuilder addStore(StoreSpec store, StoreSerdes serdes) {
+        storeSerdes.put(store.name(), serdes);
+        if (stores.putIfAbsent(store.name(), store) != null) {
+            reject("two stores are named " + store.name() + "; give one of them another name with Materialized.as");
+        }
+        StoreSpec expiry = store.expiry();
+        return expiry == null ? this : addStore(expiry, new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()));
+    }
+
+    /**
+     * Adds a global store, which all tasks can read. The processor fills it with the records of {@code source}.
+     *
+     * @throws TopologyException for the same reasons as {@link #add} and {@link #addStore}
+     */
+    public TopologyBuilder addGlobal(StoreSpec store, StoreSerdes serdes, SourceNode source, ProcessorNode processor) {
+        if (source.topics().size() != 1) {
+            reject("global store " + store.name() + " must be filled from exactly one topic," + " but its source reads "
+                    + source.topics());
+        }
+        if (store.shape().isExpiring()) {
+            reject("the global store " + store.name()
+                    + " cannot have a time to live, because each instance would delete rows on its own;"
+                    + " write deletions to its topic instead");
+        }
+        addStore(store, serdes);
+        add(source);
+        add(processor);
+        globalSources.add(source.name());
+        globalStores.add(store.name());
+        return this;
+    }
+
+    /** Connects a processor that has already been added to another store. */
+    public TopologyBuilder connect(String processor, String store) {
+        if (!(nodes.get(processor) instanceof ProcessorNode node)) {
+            reject("there is no processor " + processor + " to connect to store " + store);
+            return this;
+        }
+        if (!node.stores().contains(store)) {
+            List<String> connected = new ArrayList<>(node.stores());
+            connected.add(store);
+            ProcessorNode replaced = new ProcessorNode(processor, node.parents(), node.operator(), connected);
+            checkStores(replaced);
+            nodes.put(processor, replaced);
+        }
+        return this;
+    }
+
+    /** Adds a repartition topic with as many partitions as its input. */
+    public TopologyBuilder addRepartition(String topic) {
+        return addRepartition(new Repartition(topic, 0, false));
+    }
+
+    /**
+     * Adds a repartition topic.
+     *
+     * @throws TopologyException if the name is already used
+     */
+    public TopologyBuilder addRepartition(Repartition repartition) {
+        if (repartitions.putIfAbsent(repartition.topic(), repartition) != null) {
+            reject("two repartition topics are named " + repartition.topic()
+                    + "; give one of them another name with Grouped.as");
+        }
+        return this;
+    }
+
+    /**
+     * Declares that an operator joins the records of several nodes by key. The topics behind these nodes must have the
+     * same number of partitions.
+     */
+    public TopologyBuilder join(String operator, String... inputs) {
+        joined.computeIfAbsent(operator, any -> new LinkedHashSet<>()).addAll(List.of(inputs));
+        return this;
+    }
+
+    /**
+     * Adds a connector that runs together with the topology.
+     *
+     * @throws TopologyException if another connector uses the same topic
+     */
+    public TopologyBuilder add(ConnectorRef connectorRef) {
+        for (ConnectorRef other : connectors) {
+            if (other.topic().equals(connectorRef.topic())) {
+                throw new TopologyException("two connectors are named " + connectorRef.topic()
+                        + "; give one of them another name and its own topic");
+            }
+        }
+        connectors.add(connectorRef);
+        return this;
+    }
+
+    /** Returns an immutable topology of everything that has been added so far. */
+    public ProcessorTopology build() {
+        return new ProcessorTopology(graph());
+    }
+
+    /** Returns the graph of everything that has been added so far. */
+    public TopologyGraph graph() {
+        return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors);
+    }
+
+    /** Returns a view through which the nodes that have been added can be changed. */
+    public EditableGraph edit() {
+        return new EditableGraph(nodes, repartitions, joined);
+    }
+
+    /** Lets a store use an input topic as its changelog. Does nothing if the store has not been added. */
+    public void restoreFromSource(String store, String topic) {
+        stores.computeIfPresent(store, (name, spec) -> spec.withSourceTopic(topic));
+    }
+
+    /** Returns true if a repartition topic with this name has been added. */
+    public boolean hasRepartition(String topic) {
+        return repartitions.containsKey(topic);
+    }
+
+    /** Removes a store that no processor uses. */
+    public void removeStore(String store) {
+        stores.remove(store);
+        storeSerdes.remove(store);
+    }
+}

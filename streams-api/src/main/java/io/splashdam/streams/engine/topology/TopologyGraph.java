@@ -1,0 +1,147 @@
+package io.splashdam.streams.engine.topology;
+
+import io.splashdam.state.StoreSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Holds the contents of a {@link ProcessorTopology}. Immutable.
+ *
+ * @param nodes all nodes by name, parents before children
+ * @param stores all state stores by name
+ * @param storeSerdes the serdes of the stores by store name
+ * @param repartitions the repartition topics by name, without the application id
+ * @param joined for each operator that joins by key: the names of its input nodes
+ * @param subTopologies the sub-topologies that tasks run
+ * @param globals the sub-topologies that fill a global store
+ * @param connectors the connectors that run together with the topology
+ */
+public record TopologyGraph(
+        Map<String, TopologyNode> nodes,
+        Map<String, StoreSpec> stores,
+        Map<String, StoreSerdes> storeSerdes,
+        Map<String, Repartition> repartitions,
+        Map<String, Set<String>> joined,
+        List<SubTopology> subTopologies,
+        List<SubTopology> globals,
+        List<ConnectorRef> connectors) {
+    /** Copies the collections, so that the record is immutable. */
+    public TopologyGraph {
+        nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
+        stores = Collections.unmodifiableMap(new LinkedHashMap<>(stores));
+        storeSerdes = Map.copyOf(storeSerdes);
+        repartitions = Collections.unmodifiableMap(new LinkedHashMap<>(repartitions));
+        joined = Collections.unmodifiableMap(new LinkedHashMap<>(joined));
+        subTopologies = List.copyOf(subTopologies);
+        globals = List.copyOf(globals);
+        connectors = List.copyOf(connectors);
+    }
+
+    /** Creates the graph and splits its nodes into sub-topologies. */
+    static TopologyGraph create(
+            Map<String, TopologyNode> nodes,
+            Map<String, StoreSpec> stores,
+            Map<String, StoreSerdes> storeSerdes,
+            Map<String, Repartition> repartitions,
+            Map<String, Set<String>> joined,
+            Set<String> globalSources,
+            List<ConnectorRef> connectors) {
+        Map<Boolean, List<SubTopology>> cut = new SubTopologyPartitioner(nodes, stores)
+                .subTopologies().stream()
+                        .collect(Collectors.partitioningBy(part ->
+                                part.sources().stream().anyMatch(source -> globalSources.contains(source.name()))));
+        return new TopologyGraph(
+                nodes,
+                stores,
+                storeSerdes,
+                repartitions,
+                joined,
+                cut.getOrDefault(false, List.of()),
+                cut.getOrDefault(true, List.of()),
+                connectors);
+    }
+
+    TopologyGraph withoutConnectors() {
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, subTopologies, globals, List.of());
+    }
+
+    /** Returns a copy in which {@code change} has replaced the sources that tasks read. */
+    TopologyGraph withSources(UnaryOperator<SourceNode> change) {
+        Map<String, TopologyNode> changed = new LinkedHashMap<>(nodes);
+        List<SubTopology> parts = new ArrayList<>();
+        for (SubTopology part : subTopologies) {
+            part.sources().forEach(source -> changed.put(source.name(), change.apply(source)));
+            parts.add(new SubTopology(
+                    part.id(),
+                    part.nodes().stream()
+                            .map(topologyNode -> changed.getOrDefault(topologyNode.name(), topologyNode))
+                            .toList(),
+                    part.stores()));
+        }
+        return new TopologyGraph(changed, stores, storeSerdes, repartitions, joined, parts, globals, connectors);
+    }
+
+    TopologyGraph merged() {
+        Set<String> names = new HashSet<>();
+        List<StoreSpec> used = new ArrayList<>();
+        for (SubTopology part : subTopologies) {
+            part.nodes().forEach(node -> names.add(node.name()));
+            used.addAll(part.stores());
+        }
+        List<TopologyNode> all = nodes.values().stream()
+                .filter(node -> names.contains(node.name()))
+                .toList();
+        List<SubTopology> one = all.isEmpty() ? List.of() : List.of(new SubTopology(0, all, used));
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors);
+    }
+
+    /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
+    TopologyGraph withStores(UnaryOperator<StoreSpec> change) {
+        Map<String, StoreSpec> changed = new LinkedHashMap<>(stores);
+        changed.replaceAll((name, spec) -> change.apply(spec));
+        UnaryOperator<List<SubTopology>> parts = all -> all.stream()
+                .map(part -> new SubTopology(
+                        part.id(),
+                        part.nodes(),
+                        part.stores().stream()
+                                .map(spec -> changed.getOrDefault(spec.name(), spec))
+                                .toList()))
+                .toList();
+        return new TopologyGraph(
+                nodes,
+                changed,
+                storeSerdes,
+                repartitions,
+                joined,
+                parts.apply(subTopologies),
+                parts.apply(globals),
+                connectors);
+    }
+
+    List<Copartition> copartitions() {
+        List<Copartition> found = new ArrayList<>();
+        joined.forEach((operator, inputs) -> {
+            Set<String> topics = new LinkedHashSet<>();
+            inputs.forEach(input -> addTopicsAbove(input, topics));
+            found.add(new Copartition(operator, List.copyOf(topics)));
+        });
+        return found;
+    }
+
+    private void addTopicsAbove(String name, Set<String> topics) {
+        TopologyNode topologyNode = nodes.get(name);
+        if (topologyNode instanceof SourceNode source) {
+            topics.addAll(source.topics());
+        } else if (topologyNode != null) {
+            topologyNode.parents().forEach(parent -> addTopicsAbove(parent, topics));
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.splashdam.streams.http;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.nio.charset.StandardCharsets;
+
+/** Converts objects to JSON with Jackson. Objects that Jackson cannot convert are written as strings. */
+final class ResponseJson {
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().findAndRegisterModules().disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+
+    private ResponseJson() {}
+
+    static JsonNode of(Object value) {
+        try {
+            return MAPPER.valueToTree(value);
+        } catch (IllegalArgumentException e) {
+            return TextNode.valueOf(value.toString());
+        }
+    }
+
+    static byte[] bytes(Object content) {
+        try {
+            return (MAPPER.writeValueAsString(content) + "\n").getBytes(StandardCharsets.UTF_8);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("Expected content that can be written as JSON, but found " + content, e);
+        }
+    }
+}

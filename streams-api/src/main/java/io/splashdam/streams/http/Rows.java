@@ -1,0 +1,125 @@
+package io.splashdam.streams.http;
+
+import io.splashdam.streams.engine.app.AskedStore;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.StorePage;
+import io.splashdam.state.StoreShape;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows of a store, converted for JSON.
+ *
+ * @param rows each row has the fields {@code key} and {@code value}. Windows and sessions also have {@code start} and
+ *     {@code end}, and versions {@code validFrom}. Times are in milliseconds since 1970.
+ * @param next the position after these rows; null if there are no more rows
+ */
+record Rows(List<Map<String, Object>> rows, @Nullable String next) {
+    private static final long MAX_PAGE_BYTES = 1 << 20;
+
+    /**
+     * Reads at most {@code limit} rows from the partitions that are in this process.
+     *
+     * @param from {@link #next} of the previous rows; null to begin with the first row
+     */
+    static Rows read(AskedStore store, StorePage.Query query, @Nullable String from, int limit) {
+        Position position = from == null ? new Position(0, null) : Position.parse(from);
+        List<Map<String, Object>> rows = new ArrayList<>();
+        while (position.partition() < store.owner().partitions()) {
+            if (rows.size() >= limit) {
+                return new Rows(rows, position.toString());
+            }
+            position = store.owner().has(position.partition())
+                    ? read(store, query, position, limit, rows)
+                    : new Position(position.partition() + 1, null);
+        }
+        return new Rows(rows, null);
+    }
+
+    /** Reads the rows of one key: a single row, or one for each window or session. */
+    static Rows ofKey(AskedStore store, int partition, StorePage.Query query, int limit) {
+        List<Map<String, Object>> rows = new ArrayList<>();
+        Position position = new Position(partition, null);
+        while (position.partition() == partition && rows.size() < limit) {
+            position = read(store, query, position, limit, rows);
+        }
+        return new Rows(rows, position.partition() == partition ? position.toString() : null);
+    }
+
+    /** Reads a page into {@code into} and returns the position after it. */
+    private static Position read(
+            AskedStore store, StorePage.Query query, Position from, int limit, List<Map<String, Object>> into) {
+        record PageResult(StorePage page, StoreShape.Kind kind) {}
+        int left = limit - into.size();
+        PageResult found = store.owner()
+                .ask(
+                        from.partition(),
+                        open -> new PageResult(
+                                StorePage.read(open, query, from.stored(), left, MAX_PAGE_BYTES),
+                                open.spec().shape().kind()));
+        for (StorePage.Entry entry : found.page().entries()) {
+            into.add(row(store, found.kind(), entry, found.page().prefixBytes()));
+        }
+        byte[] next = found.page().next();
+        return next == null ? new Position(from.partition() + 1, null) : new Position(from.partition(), next);
+    }
+
+    private static Map<String, Object> row(
+            AskedStore store, StoreShape.Kind kind, StorePage.Entry entry, int prefixBytes) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("key", json(store.key(), entry.key(), 0));
+        switch (kind) {
+            case WINDOW -> {
+                row.put("start", entry.startMs());
+                row.put("end", entry.startMs() + store.windowSizeMs());
+            }
+            case SESSION -> {
+                row.put("start", entry.startMs());
+                row.put("end", entry.endMs());
+            }
+            case VERSIONED -> row.put("validFrom", entry.startMs());
+            case KEY_VALUE -> {}
+        }
+        row.put("value", json(store.value(), entry.value(), prefixBytes));
+        return row;
+    }
+
+    private static Object json(Codec<?> serde, byte[] bytes, int at) {
+        return ResponseJson.of(serde.deserialize(bytes, at, bytes.length - at));
+    }
+
+    /**
+     * A position in a store. Its text is part of a URL.
+     *
+     * @param stored the stored key at which to continue; null for the beginning of the partition
+     */
+    // Positions are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Position(int partition, byte @Nullable [] stored) {
+        static Position parse(String text) {
+            try {
+                int dot = text.indexOf('.');
+                return dot < 0
+                        ? new Position(Integer.parseUnsignedInt(text), null)
+                        : new Position(
+                                Integer.parseUnsignedInt(text.substring(0, dot)),
+                                Base64.getUrlDecoder().decode(text.substring(dot + 1)));
+            } catch (IllegalArgumentException e) {
+                throw new QueryFailure(
+                        QueryResponse.BAD_REQUEST,
+                        "next=" + text + ": expected the value of the field next in the previous response");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return stored == null
+                    ? String.valueOf(partition)
+                    : partition + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(stored);
+        }
+    }
+}

@@ -1,0 +1,15 @@
+/**
+ * Draws diagrams of topologies as SVG or Mermaid.
+ *
+ * <pre>
+ *   Topology ─► Diagram (boxes and lines) ─┬─► Mermaid
+ *                                          └─► LayeredLayout (layers, order, positions) ─► Svg
+ * </pre>
+ *
+ * <p>The package contains no threads and no I/O. The layout follows Sugiyama, Tagawa and Toda, "Methods for visual
+ * understanding of hierarchical system structures" (1981).
+ */
+@NullMarked
+package io.splashdam.streams.picture;
+
+import org.jspecify.annotations.NullMarked;

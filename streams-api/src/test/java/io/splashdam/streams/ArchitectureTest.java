@@ -1,0 +1,181 @@
+package io.splashdam.streams;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KafkaClientSupplier;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.errors.TaskCorruptedException;
+import io.splashdam.streams.processor.assignment.TaskAssignor;
+import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+
+/** Verifies the dependencies between the packages of this module. docs/architecture.md describes the packages. */
+@AnalyzeClasses(packages = "io.splashdam.streams", importOptions = ImportOption.DoNotIncludeTests.class)
+class ArchitectureTest {
+    private static final String ROOT = "io.splashdam.streams.";
+    private static final DescribedPredicate<JavaClass> TOOLS =
+            resideInAnyPackage(ROOT + "embedded", ROOT + "picture", ROOT + "http");
+    private static final DescribedPredicate<JavaClass> API =
+            resideInAnyPackage("io.splashdam.streams..").and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
+
+    /** The layers outside of the API from top to bottom. A package may depend on the packages of lower layers only. */
+    private static final List<Set<String>> LAYERS = List.of(
+Set.of("http"),
+            Set.of("engine.app", "engine.testing"),
+            Set.of("embedded"),
+            Set.of("engine.kafka"),
+            Set.of("engine.runtime"),
+            Set.of("engine.assignment", "engine.dsl"),
+            Set.of("engine.async", "engine.delay"),
+            Set.of("engine.task"),
+            Set.of("engine.processor"),
+            Set.of("engine.operator.foreignkey"),
+            Set.of("engine.operator.join", "engine.operator.window"),
+            Set.of("engine.operator.table"),
+            Set.of("engine.operator"),
+            Set.of("engine.stores.own"),
+            Set.of("engine.stores", "picture"),
+            Set.of("engine.stores.typed"),
+            Set.of("engine.topology"),
+            Set.of("engine.metrics", "engine.serde", "engine.time"));
+
+    @ArchTest
+    static void packagesDependOnLowerLayersOnly(JavaClasses classes) {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass from : classes) {
+            if (API.test(from)) {
+                continue;
+            }
+            assertThat(layer(from)).as("the layer of %s", from.getPackageName()).isNotNegative();
+            for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
+                JavaClass to = dependency.getTargetClass();
+                if (layer(to) >= 0
+                        && layer(to) <= layer(from)
+                        && !to.getPackageName().equals(from.getPackageName())) {
+                    violations.add(from.getName() + " -> " + to.getName());
+                }
+            }
+        }
+        assertThat(violations).isEmpty();
+    }
+
+    private static int layer(JavaClass type) {
+        return IntStream.range(0, LAYERS.size())
+                .filter(index -> LAYERS.get(index).stream()
+                        .anyMatch(name -> type.getPackageName().equals(ROOT + name)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** The engine implements the API, so that a dependency on these classes would bypass the layers. */
+    @ArchTest
+    static final ArchRule engineDoesNotCallApplications = noClasses()
+            .that()
+            .resideInAPackage("io.splashdam.streams.engine..")
+            .and()
+            .resideOutsideOfPackage("io.splashdam.streams.engine.app")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(
+                    StreamsApp.class,
+                    KafkaStreams.class,
+                    AppConfig.class,
+                    TopologyTestDriver.class,
+                    StreamsBuilder.class,
+                    Topology.class);
+
+    @ArchTest
+    static final ArchRule onlyEntryPointsOfTheApiRunTopologies = noClasses()
+            .that(API).and().resideOutsideOfPackage("io.splashdam.streams")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.splashdam.streams.engine.app..",
+                    "io.splashdam.streams.engine.runtime..",
+                    "io.splashdam.streams.engine.kafka..",
+                    "io.splashdam.streams.engine.task..",
+                    "io.splashdam.streams.engine.processor..",
+                    "io.splashdam.streams.engine.operator..");
+
+    /** The relocated artifact contains the API and the engine only. */
+    @ArchTest
+    static final ArchRule apiAndEngineNeedNoTools = noClasses()
+.that(not(TOOLS)).should().dependOnClassesThat(TOOLS);
+
+    @ArchTest
+    static final ArchRule onlyOnePackageUsesTheBroker = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.splashdam.streams.embedded..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.splashdam.broker.local..", "io.splashdam.broker", "io.splashdam.broker.record..", "io.splashdam.broker.ring..");
+
+    /** Other packages may use the records of Kafka's clients, and the API may create clients. */
+    @ArchTest
+    static final ArchRule onlyOnePackageUsesKafkasClients = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.splashdam.streams.engine.kafka..")
+            .and()
+            .doNotBelongToAnyOf(
+                    KafkaClientSupplier.class,
+                    DefaultKafkaClientSupplier.class,
+                    TaskCorruptedException.class,
+                    TaskAssignor.class)
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.apache.kafka.clients..")
+                    .and(not(belongToAnyOf(ConsumerRecord.class, ProducerRecord.class))));
+
+    /** Kafka has no public implementation of headers, and none of the protocol of streams groups. */
+    @ArchTest
+    static final ArchRule ofKafkaOnlyWhatIsPublic = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.]kafka[.]Streams(Member|GroupData)")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.apache.kafka..internals..")
+                    .and(not(belongToAnyOf(RecordHeader.class, RecordHeaders.class))));
+
+    /** The options of RocksDB are only passed on to the application's {@link RocksDBConfigSetter}. */
+    @ArchTest
+    static final ArchRule noRocksDbAndNoNettyHere = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.rocksdb..", "io.netty..", "com.lmax..")
+                    .and(not(belongToAnyOf(org.rocksdb.Options.class))));
+
+    @ArchTest
+    static final ArchRule graphOperatorsAndTasksArePure = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "io.splashdam.streams.engine.topology..",
+                    "io.splashdam.streams.engine.operator..",
+                    "io.splashdam.streams.engine.task..",
+                    "io.splashdam.streams.engine.serde..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "java.nio.file..", "java.net..", "org.slf4j..", "java.time..", "java.util.concurrent..");
+}

@@ -1,0 +1,186 @@
+package io.splashdam.streams.engine.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.testing.MemoryLog;
+import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.StreamsBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs a task with three inputs, whose records and ends the test controls. */
+class InputOrderTest implements RecordSource {
+    private static final List<String> TOPICS = List.of("a", "b", "c");
+
+    private final Set<String> ended = new HashSet<>();
+
+    /** The timestamps by topic. The index in the list is the offset. */
+    private final Map<String, List<Long>> written = new HashMap<>();
+
+    private final Map<String, Integer> processed = new HashMap<>();
+    private final List<Long> timestamps = new ArrayList<>();
+    private final MemoryLog log = new MemoryLog(1);
+    private boolean isChecking;
+
+    private Engine start(long maxIdleMs) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(TOPICS)
+                .processValues(() -> record -> onRecord(record.key(), record.timestamp()));
+        ProcessorTopology topology = builder.build();
+        var serdes = new DefaultSerdes(Serdes.String(), Serdes.String(), Map.of("max.task.idle.ms", maxIdleMs));
+        var config = new EngineConfig("test", serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
+        TaskPlan plan = TaskPlan.of(topology, log::partitionCount);
+        Engine engine = new Engine(topology, plan, config, log, (task, specs) -> {
+            throw new AssertionError("The topology has no stores");
+        });
+        engine.attach(this, new WorkLimit(1_000, 1_000, 1_000));
+        engine.start(plan.groups().get(0));
+        TOPICS.forEach(topic -> written.put(topic, new ArrayList<>()));
+        return engine;
+    }
+
+    private void onRecord(String topic, long timestampMs) {
+        int offset = processed.merge(topic, 1, Integer::sum) - 1;
+        assertThat(timestampMs).isEqualTo(written.get(topic).get(offset));
+        timestamps.add(timestampMs);
+        for (String other : isChecking ? TOPICS : List.<String>of()) {
+            int next = processed.getOrDefault(other, 0);
+            if (!other.equals(topic) && next < written.get(other).size()) {
+                assertThat(timestampMs).isLessThanOrEqualTo(written.get(other).get(next));
+            } else if (!other.equals(topic)) {
+                assertThat(ended).contains(other);
+            }
+        }
+    }
+
+    private void add(Engine engine, String topic, int valueBytes, long... timestampsMs) {
+        List<Long> times = written.get(topic);
+        SourceBatch batch = new SourceBatch();
+        RecordBatch rows = batch.begin(new TopicPartition(topic, 0), times.size());
+        for (long timestampMs : timestampsMs) {
+            rows.keys().addBytes(topic.getBytes(StandardCharsets.UTF_8), 0, 1);
+            rows.values().addBytes(new byte[valueBytes], 0, valueBytes);
+            rows.endRow(timestampMs, rows.count());
+            times.add(timestampMs);
+        }
+        batch.end(times.size(), 1);
+        engine.add(batch);
+    }
+
+    private static void process(Engine engine, long nowMs) {
+        engine.punctuate(nowMs);
+        do {
+            engine.processTurn();
+        } while (engine.hasNext());
+    }
+
+    @Test
+    void taskWaitsUntilAPartitionHasBeenEmptyForTheIdleTime() {
+        ended.addAll(TOPICS);
+        Engine engine = start(100);
+        process(engine, 900);
+        add(engine, "a", 1, 7);
+        process(engine, 999);
+        add(engine, "b", 1, 5);
+
+        process(engine, 1_000);
+        process(engine, 1_099);
+        assertThat(timestamps).containsExactly(5L);
+        assertThat(engine.idlingSinceMs()).containsValue(999L);
+        process(engine, 1_100);
+        assertThat(timestamps).containsExactly(5L, 7L);
+        assertThat(engine.idlingSinceMs()).isEmpty();
+    }
+
+    @Test
+    void fullPartitionIsPausedWhileAnotherOneLags() {
+        Engine engine = start(0);
+        add(engine, "a", 5 << 20, 7);
+
+        process(engine, 1_000);
+
+        assertThat(timestamps).isEmpty();
+        assertThat(engine.partitionsToPause()).containsExactly(new TopicPartition("a", 0));
+    }
+
+    @Test
+    void withoutIdlingALaggingPartitionIsNotAwaited() {
+        Engine engine = start(-1);
+        add(engine, "a", 1, 7);
+        add(engine, "b", 1, 5);
+
+        process(engine, 1_000);
+
+        assertThat(timestamps).containsExactly(5L, 7L);
+    }
+
+    static long[] seeds() {
+        return new Random(11).longs(200).toArray();
+    }
+
+    /** The name of each test contains its seed. To repeat all: {@code mvn -pl streams-api -am test -Dtest=InputOrderTest}. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void oldestRecordComesNextAndOffsetsHaveNoGap(long seed) {
+        Random random = new Random(seed);
+        Engine engine = start(0);
+        isChecking = true;
+        for (int step = 0; step < 60; step++) {
+            ended.clear();
+            TOPICS.stream().filter(topic -> random.nextInt(3) == 0).forEach(ended::add);
+            String topic = TOPICS.get(random.nextInt(3));
+            long fromMs = written.get(topic).size() * 10L;
+            add(
+                    engine,
+                    topic,
+                    1,
+                    random.longs(random.nextInt(6), fromMs, fromMs + 50).toArray());
+            process(engine, 0);
+            engine.commit();
+            log.committedOffsets("test")
+                    .forEach((partition, offset) ->
+                            assertThat(offset).isEqualTo((long) processed.getOrDefault(partition.topic(), 0)));
+        }
+        ended.addAll(TOPICS);
+        process(engine, 0);
+
+        TOPICS.forEach(topic -> assertThat(written.get(topic)).hasSize(processed.getOrDefault(topic, 0)));
+    }
+
+    @Override
+    public boolean isReadToEnd(TopicPartition partition) {
+        return ended.contains(partition.topic());
+    }
+
+    @Override
+    public void assign(TopicPartition partition, long offset) {}
+
+    @Override
+    public @Nullable SourceBatch poll(long timeoutMs) {
+        return null;
+    }
+
+    @Override
+    public void pause(Set<TopicPartition> partitions) {}
+
+    @Override
+    public void wakeup() {}
+
+    @Override
+    public void close() {}
+}

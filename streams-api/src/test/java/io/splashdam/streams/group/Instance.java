@@ -1,0 +1,161 @@
+package io.splashdam.streams.group;
+
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.processor.StateRestoreListener;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Runs one instance in a child process. Tracks which of its existing stores were nevertheless restored from the
+ * beginning.
+ */
+final class Instance {
+    private final Path directory;
+    private final String bootstrap;
+    private final int standbys;
+    private final Set<String> had = ConcurrentHashMap.newKeySet();
+    private final ConcurrentLinkedQueue<String> rebuilt = new ConcurrentLinkedQueue<>();
+    private final List<String> said = new ArrayList<>();
+    private Process process;
+
+    Instance(Path directory, String bootstrap, int standbys) {
+        this.directory = directory;
+        this.bootstrap = bootstrap;
+        this.standbys = standbys;
+    }
+
+    boolean isRunning() {
+        return process != null && process.isAlive();
+    }
+
+    void start() throws IOException {
+        Files.createDirectories(directory);
+        had.clear();
+        had.addAll(onDisk());
+        process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx256m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dlogback.configurationFile=logback-test.xml",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                        Instance.class.getName(),
+                        directory.toString(),
+                        bootstrap,
+                        Integer.toString(standbys))
+                .redirectError(ProcessBuilder.Redirect.appendTo(new File(directory.toFile(), "instance.err")))
+                .start();
+        Thread reader = new Thread(() -> read(process), "instance-output");
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    /** Returns the tasks whose stores have durable data. */
+    Set<String> onDisk() throws IOException {
+        Path stores = directory.resolve(Shared.APPLICATION);
+        if (!Files.isDirectory(stores)) {
+            return Set.of();
+        }
+        Set<String> tasks = new HashSet<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(stores, "*.position")) {
+            for (Path file : files) {
+                String position = Files.readString(file).trim();
+                if (!position.isEmpty() && Long.parseLong(position) > 0) {
+                    tasks.add(file.getFileName().toString().replace(".position", ""));
+                }
+            }
+        }
+        return tasks;
+    }
+
+    private void read(Process of) {
+        try (BufferedReader out = of.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = out.readLine(); line != null; line = out.readLine()) {
+                hear(line);
+            }
+        } catch (IOException e) {
+            // it was killed
+        }
+    }
+
+    /** {@code restore STORE PARTITION FROM TO REASON}: there is no reason where only the tail is replayed. */
+    private void hear(String line) {
+        synchronized (said) {
+            said.add(line);
+        }
+        String[] words = line.split(" ", 6);
+        if (words[0].equals("restore")) {
+            String task = (words[1].equals("counts") ? "1_" : "0_") + words[2];
+            String store = words[1] + " " + words[2];
+            boolean isFull = !words[5].isEmpty() && Long.parseLong(words[4]) > Long.parseLong(words[3]);
+            boolean isNew = !had.contains(task) & had.add(store);
+            if (!isNew && isFull) {
+                rebuilt.add(directory.getFileName() + ": " + line);
+            }
+        }
+    }
+
+    /** Returns the full restores of stores that already existed. */
+    List<String> rebuilt() {
+        return List.copyOf(rebuilt);
+    }
+
+    List<String> said() {
+        synchronized (said) {
+            return List.copyOf(said);
+        }
+    }
+
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    /** Returns whether the process shut down cleanly. */
+    boolean stop() throws InterruptedException {
+        process.destroy();
+        return process.waitFor() == 0;
+    }
+
+    /** Returns whether the process was running and then exited because of its own failure. */
+    boolean hasFailed() {
+        return process != null && !process.isAlive() && process.exitValue() == 3;
+    }
+
+    public static void main(String[] args) throws Exception {
+        StreamsApp app = Shared.app(Path.of(args[0]), KafkaCluster.at(args[1], Map.of()), 1, Integer.parseInt(args[2]));
+        app.setGlobalStateRestoreListener(new StateRestoreListener() {
+            @Override
+            public void onRestoreStart(
+                    org.apache.kafka.common.TopicPartition changelog, String store, long from, long to, String reason) {
+                System.out.println(
+                        "restore " + store + " " + changelog.partition() + " " + from + " " + to + " " + reason);
+            }
+        });
+        app.setFailureHandler(failure -> {
+            failure.printStackTrace();
+            Runtime.getRuntime().halt(3);
+        });
+        app.setStateListener((to, from) -> System.out.println("state " + to));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            app.close();
+            Runtime.getRuntime().halt(0);
+        }));
+        app.start();
+        Thread.currentThread().join();
+    }
+}
