@@ -21,7 +21,7 @@ public interface Sample {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dorg.slf4j.simpleLogger.log.io.splashdam=warn",
                 "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                System.getProperty("java.class.path"),
                 main.getName()));
         command.addAll(List.of(args));
         return new ProcessBuilder(command)

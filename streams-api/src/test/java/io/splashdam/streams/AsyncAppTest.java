@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
@@ -314,15 +315,7 @@ class AsyncAppTest {
     }
 
     private Process start(long seed) throws Exception {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        Child.class.getName(),
-                        temp.toString(),
-                        Long.toString(seed))
+        return new ProcessBuilder(JavaCommand.of(Child.class, temp, seed))
                 .redirectError(new File(temp.toFile(), "child.err"))
                 .start();
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.delay.Attempts;
@@ -124,15 +125,7 @@ class DelayAppTest {
     }
 
     private Process start(int round) throws java.io.IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        Child.class.getName(),
-                        temp.toString(),
-                        Integer.toString(round))
+        return new ProcessBuilder(JavaCommand.of(Child.class, temp, round))
                 .redirectError(new File(temp.toFile(), "child.err"))
                 .start();
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.File;
@@ -52,16 +53,7 @@ class KilledAppTest {
     }
 
     private Process start(int threads, long seed) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        Child.class.getName(),
-                        temp.toString(),
-                        Long.toString(seed),
-                        Integer.toString(threads))
+        return new ProcessBuilder(JavaCommand.of(Child.class, temp, seed, threads))
                 .redirectError(new File(temp.toFile(), "child.err"))
                 .start();
     }

@@ -2,6 +2,7 @@ package io.splashdam.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.app.Main;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,24 +74,7 @@ class FlightsTest {
     }
 
     private Process start(String... more) throws IOException {
-        String classpath = Arrays.stream(
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
-                                .split(":"))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(Collectors.joining(":"));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-Xmx256m",
-                "-cp",
-                classpath,
-                Main.class.getName(),
-"run",
-                "samples/flights/flights.properties",
-                "--embedded",
-                "data",
-                "--set",
-                "commit.interval.ms=20"));
+        List<String> command = JavaCommand.of(Main.class, "run", "samples/flights/flights.properties", "--embedded", "data", "--set", "commit.interval.ms=20");
         command.addAll(List.of(more));
         return new ProcessBuilder(command)
                 .directory(temp.toFile())

@@ -3,6 +3,7 @@ package io.splashdam.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.app.Main;
 import io.splashdam.broker.Splashdam;
 import java.io.BufferedReader;
@@ -89,7 +90,7 @@ class RunTest {
         Files.writeString(source, SOURCE);
         Path classes = Files.createDirectories(temp.resolve("classes"));
         int failed = javax.tools.ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", "-cp", classPath(), "-d", classes.toString(), source.toString());
+                .run(null, null, null, "-proc:none", "-cp", JavaCommand.CLASS_PATH, "-d", classes.toString(), source.toString());
         assertThat(failed).isZero();
         return classes;
     }
@@ -98,25 +99,8 @@ class RunTest {
      * Returns the class path without the directory of this class, so that the application's class is loaded from {@code
      * --classpath}.
      */
-    private static String classPath() throws URISyntaxException {
-        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    }
-
     private Process start(Path classes, String... words) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath(),
-                Main.class.getName(),
-"run",
-                "--app",
-                "org.example.Visits",
-                "--classpath",
-                classes.toString(),
-                "--set",
-                "commit.interval.ms=20"));
+        List<String> command = JavaCommand.of(Main.class, "run", "--app", "org.example.Visits", "--classpath", classes, "--set", "commit.interval.ms=20");
         command.addAll(List.of(words));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File(temp.toFile(), "run.err")))

@@ -2,6 +2,7 @@ package io.splashdam.connect.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -104,15 +105,7 @@ final class Outside implements AutoCloseable {
 
     /** Starts a class of this package in a separate process. */
     static Process java(Path temp, Class<?> main, String... args) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                main.getName()));
+        List<String> command = JavaCommand.of(main);
         command.addAll(List.of(args));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(

@@ -1,5 +1,6 @@
 package io.splashdam.streams.chain;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -56,20 +57,7 @@ final class ChainChild implements AutoCloseable {
     /** @param where a bootstrap address, or empty to use an embedded broker in {@code directory} */
     static ChainChild start(Path directory, String where, boolean isCaching, int records, long seed)
             throws IOException {
-        return new ChainChild(new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx400m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        ChainChild.class.getName(),
-                        directory.toString(),
-                        where,
-                        Boolean.toString(isCaching),
-                        Integer.toString(records),
-                        Long.toString(seed))
+        return new ChainChild(new ProcessBuilder(JavaCommand.of("-Xmx400m", ChainChild.class, directory, where, isCaching, records, seed))
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File(directory.toFile(), "child.err")))
                 .start());
     }

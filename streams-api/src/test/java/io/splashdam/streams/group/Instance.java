@@ -1,5 +1,6 @@
 package io.splashdam.streams.group;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -45,19 +46,7 @@ final class Instance {
         Files.createDirectories(directory);
         had.clear();
         had.addAll(onDisk());
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dlogback.configurationFile=logback-test.xml",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        Instance.class.getName(),
-                        directory.toString(),
-                        bootstrap,
-                        Integer.toString(standbys))
+        process = new ProcessBuilder(JavaCommand.of("-Dlogback.configurationFile=logback-test.xml", Instance.class, directory, bootstrap, standbys))
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File(directory.toFile(), "instance.err")))
                 .start();
         Thread reader = new Thread(() -> read(process), "instance-output");

@@ -76,13 +76,7 @@ public final class KafkaProcess implements AutoCloseable {
     }
 
     private static Process java(Path output, String... command) throws IOException {
-        List<String> all = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-XX:TieredStopAtLevel=1",
-                "-Dlog4j2.level=INFO",
-                "-cp",
-                JARS.toAbsolutePath().normalize() + "/*"));
+        List<String> all = JavaCommand.withClassPath(JARS.toAbsolutePath().normalize() + "/*", "-Xmx512m", "-Dlog4j2.level=INFO");
         all.addAll(List.of(command));
         return new ProcessBuilder(all)
                 .redirectErrorStream(true)

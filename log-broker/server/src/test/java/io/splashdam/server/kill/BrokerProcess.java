@@ -1,5 +1,6 @@
 package io.splashdam.server.kill;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -39,18 +40,7 @@ public final class BrokerProcess implements AutoCloseable {
 
     /** Starts the JVM without waiting for it to be ready. */
     public static BrokerProcess launch(Path directory, int port, int journalBytes) throws IOException {
-        List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                BrokerProcess.class.getName(),
-                directory.toString(),
-                String.valueOf(port),
-                String.valueOf(journalBytes));
+        List<String> command = JavaCommand.of(BrokerProcess.class, directory, port, journalBytes);
         return new BrokerProcess(
                 new ProcessBuilder(command).redirectErrorStream(true).start());
     }

@@ -1,5 +1,6 @@
 package io.splashdam.server.unruly;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,22 +43,8 @@ final class LimitedBroker implements AutoCloseable {
      * @param limits arguments of {@code ulimit}, such as {@code -n 120}
      */
     static LimitedBroker start(Path directory, String limits, String... settings) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                "bash",
-                "-c",
-                "ulimit " + limits + "; exec \"$@\"",
-                "bash",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx96m",
-                "-XX:MaxDirectMemorySize=96m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:-MaxFDLimit",
-                "-Dio.netty.leakDetection.level=disabled",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LimitedBroker.class.getName(),
-                directory.resolve("data").toString()));
+        List<String> command = JavaCommand.of("-Xmx96m", "-XX:MaxDirectMemorySize=96m", "-XX:-MaxFDLimit", "-Dio.netty.leakDetection.level=disabled", LimitedBroker.class, directory.resolve("data"));
+        command.addAll(0, List.of("bash", "-c", "ulimit " + limits + "; exec \"$@\"", "bash"));
         command.addAll(List.of(settings));
         Path output = directory.resolve("output");
         Process process = new ProcessBuilder(command)

@@ -110,7 +110,7 @@ public final class RestartLoad {
                 .forEach(command::add);
         command.addAll(List.of(
                 "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                System.getProperty("java.class.path"),
                 RestartedProgram.class.getName(),
                 own.toString(),
                 how,

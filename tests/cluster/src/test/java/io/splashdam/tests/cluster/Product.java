@@ -3,6 +3,7 @@ package io.splashdam.tests.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.app.Main;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,9 +71,7 @@ enum Product {
     }
 
     static List<String> java(String heap, String classPath) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ArrayList<>(
-                List.of(java, "-Xmx" + heap, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath));
+        return JavaCommand.withClassPath(classPath, "-Xmx" + heap);
     }
 
     private static List<String> kafkaSettings(NodeProcess node, ProcessCluster cluster) {

@@ -53,7 +53,7 @@ enum Library {
     }
 
     static Stream<Path> testClassPath() {
-        String entries = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        String entries = System.getProperty("java.class.path");
         return Stream.of(entries.split(File.pathSeparator)).map(Path::of);
     }
 

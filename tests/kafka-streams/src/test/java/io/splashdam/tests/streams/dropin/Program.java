@@ -2,6 +2,7 @@ package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,16 +25,7 @@ final class Program implements AutoCloseable {
      * precede the main class.
      */
     Program(List<Path> classPath, Path directory, String mainClass, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-Djava.io.tmpdir=" + Files.createDirectories(directory),
-                "-cp",
-                classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
-                mainClass));
+        List<String> command = JavaCommand.withClassPath(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)), "-Djava.io.tmpdir=" + Files.createDirectories(directory), mainClass);
         command.addAll(List.of(arguments));
         log = directory.resolve("log");
         process = new ProcessBuilder(command)

@@ -62,7 +62,7 @@ final class Program implements AutoCloseable {
         Files.writeString(file, source);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
-        String classpath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        String classpath = System.getProperty("java.class.path");
         List<String> options = List.of("-d", into.toString(), "-cp", classpath, "-proc:none");
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             compiler.getTask(null, files, said, options, null, files.getJavaFileObjects(file))

@@ -1,5 +1,6 @@
 package io.splashdam.tests.kafka.clients;
 
+import io.splashdam.broker.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,14 +29,7 @@ final class ForeignService implements AutoCloseable {
         Path jars =
                 Path.of("..", "programs", name, "target", "lib").toAbsolutePath().normalize();
         Assumptions.assumeTrue(Files.isDirectory(jars), "skipped: no jars in " + jars + "; -Psoak -am fetches them");
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Dlog4j2.level=INFO",
-                "-cp",
-                jars + "/*"));
+        List<String> command = JavaCommand.withClassPath(jars + "/*", "-Dlog4j2.level=INFO");
         command.addAll(ForeignProgram.command(mainClass, arguments));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -1,5 +1,6 @@
 package io.splashdam.tests.kafka.clients;
 
+import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.tests.kafka.clients.ForeignProgram.Outcome;
 import java.io.File;
 import java.nio.file.Path;
@@ -31,13 +32,7 @@ final class KafkaTool {
     }
 
     static List<String> java() {
-        return new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath()));
+        return JavaCommand.withClassPath(classPath());
     }
 
     /**
