@@ -278,7 +278,8 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>${shade.version}</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>${jar.plugin.version}</version>
-          
+          <!-- Maven resolves the jars of test fixtures even if it compiles no tests. They are empty then. -->
+          <configuration><skip>false</skip></configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>${dependency.plugin.version}</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>${enforcer.version}</version></plugin>
@@ -314,6 +315,10 @@
     </pluginManagement>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
+        <executions><execution><id>sources</id><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
         <executions>
@@ -361,10 +366,6 @@
           </resource>
         </resources>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
-            <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
@@ -445,6 +446,23 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
             <executions><execution><id>format</id><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dtest=NAME selects unit tests and integration tests alike, also with -am. -->
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <configuration><test>${test},!*IT</test><failIfNoSpecifiedTests>false</failIfNoSpecifiedTests></configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+            <configuration><test>${test},!*Test</test><failIfNoSpecifiedTests>false</failIfNoSpecifiedTests></configuration>
           </plugin>
         </plugins>
       </build>

@@ -23,10 +23,10 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- StarterProjectTest runs Maven. -->
+            <!-- StarterProjectIT runs Maven. -->
             <starter.version>${project.version}</starter.version>
             <starter.maven>${maven.home}</starter.maven>
             <starter.repository>${settings.localRepository}</starter.repository>

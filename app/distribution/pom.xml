@@ -81,19 +81,12 @@
         <executions><execution><id>tests</id><phase>pre-integration-test</phase><goals><goal>testCompile</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tests</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <systemPropertyVariables>
-                <installation>${project.build.directory}/splashdam-${project.version}</installation>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <installation>${project.build.directory}/splashdam-${project.version}</installation>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

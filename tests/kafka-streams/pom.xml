@@ -56,7 +56,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For OtherClientsTest. -->
+            <!-- For OtherClientsIT. -->
             <id>old-clients</id>
             <phase>generate-test-resources</phase>
             <goals><goal>copy</goal></goals>
@@ -100,7 +100,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- For LibrariesTest, ScalaSuiteTest and OtherClientsTest. -->
+            <!-- For LibrariesIT, ScalaSuiteIT and OtherClientsIT. -->
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <!-- A Quarkus application in which only the dependency has been exchanged.
-       Has no parent, so that all versions are those that a user's project would get. FrameworksTest runs it. -->
+       Has no parent, so that all versions are those that a user's project would get. FrameworksIT runs it. -->
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.splashdam.tests</groupId>
   <artifactId>program-quarkus</artifactId>

@@ -1,9 +1,5 @@
 package io.splashdam.app;
 
-import io.splashdam.app.demo.DemoCommand;
-import io.splashdam.app.demo.SampleCommand;
-import io.splashdam.app.run.RunCommand;
-import io.splashdam.perf.PerfCommand;
 import io.splashdam.app.acls.AclsCommand;
 import io.splashdam.app.apply.ApplyCommand;
 import io.splashdam.app.backup.BackupCommand;
@@ -11,6 +7,8 @@ import io.splashdam.app.backup.RestoreCommand;
 import io.splashdam.app.cluster.ClusterCommand;
 import io.splashdam.app.completion.CompletionCommand;
 import io.splashdam.app.configs.ConfigsCommand;
+import io.splashdam.app.demo.DemoCommand;
+import io.splashdam.app.demo.SampleCommand;
 import io.splashdam.app.doctor.DoctorCommand;
 import io.splashdam.app.dump.DumpLogCommand;
 import io.splashdam.app.elect.ElectLeadersCommand;
@@ -22,21 +20,21 @@ import io.splashdam.app.quotas.QuotasCommand;
 import io.splashdam.app.reassign.ReassignCommand;
 import io.splashdam.app.records.ConsumeCommand;
 import io.splashdam.app.records.ProduceCommand;
+import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.secure.SecureCommand;
 import io.splashdam.app.secure.UsersCommand;
 import io.splashdam.app.server.BrokerCommand;
-import io.splashdam.shell.CommandShell;
-import io.splashdam.shell.Terminal;
 import io.splashdam.app.topics.TopicsCommand;
 import io.splashdam.app.trim.DeleteRecordsCommand;
 import io.splashdam.app.verify.VerifyReplicasCommand;
+import io.splashdam.perf.PerfCommand;
+import io.splashdam.shell.CommandShell;
+import io.splashdam.shell.Terminal;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** The root command. */
 @Command(

@@ -1,7 +1,7 @@
 package io.splashdam.app;
 
-import java.util.Set;
 import io.splashdam.shell.Terminal;
+import java.util.Set;
 
 /** Provides the entry point of all commands. */
 public final class Main {

@@ -48,7 +48,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyPortsOfTheLogAreKnown = noClasses()
             .should()
-            .dependOnClassesThat(resideInAnyPackage("io.splashdam.broker.local..", "io.splashdam.broker.ring..", "org.apache.kafka..")
+            .dependOnClassesThat(resideInAnyPackage(
+                            "io.splashdam.broker.local..", "io.splashdam.broker.ring..", "org.apache.kafka..")
                     // Records have Kafka's headers.
                     .and(not(resideInAnyPackage("org.apache.kafka.common.header.."))));
 }

@@ -1,11 +1,5 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.Json;
-import io.splashdam.shell.OutputOptions;
-import io.splashdam.shell.Terminal;
-import io.splashdam.shell.Words;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Comparison;
@@ -16,6 +10,12 @@ import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.jars.FetchOptions;
 import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.topology.ApplicationOptions;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
+import io.splashdam.shell.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

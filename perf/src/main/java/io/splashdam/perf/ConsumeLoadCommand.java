@@ -2,7 +2,6 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedConsumeLoad;
 import io.splashdam.perf.embedded.EmbeddedProduceLoad;
 import io.splashdam.perf.embedded.EmbeddedTopic;
@@ -16,6 +15,7 @@ import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Figures;
 import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,7 +1,5 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.KafkaProduct;
 import io.splashdam.perf.cluster.SplashdamProduct;
 import io.splashdam.perf.compare.Bench;
@@ -9,6 +7,8 @@ import io.splashdam.perf.compare.Contender;
 import io.splashdam.perf.compare.LocalContender;
 import io.splashdam.perf.jars.KafkaJars;
 import io.splashdam.perf.kafka.ConnectionSettings;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

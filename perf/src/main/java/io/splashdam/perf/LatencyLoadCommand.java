@@ -1,11 +1,11 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedLatencyLoad;
 import io.splashdam.perf.kafka.KafkaLatencyLoad;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Figures;
+import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

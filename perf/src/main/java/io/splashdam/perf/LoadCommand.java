@@ -1,5 +1,11 @@
 package io.splashdam.perf;
 
+import io.splashdam.perf.load.Load;
+import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.load.LoadPlan;
+import io.splashdam.perf.load.Measurement;
+import io.splashdam.perf.load.Meters;
+import io.splashdam.perf.measure.Figures;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
@@ -7,12 +13,6 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.StopSignal;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
-import io.splashdam.perf.load.Load;
-import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.load.Measurement;
-import io.splashdam.perf.load.Meters;
-import io.splashdam.perf.measure.Figures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

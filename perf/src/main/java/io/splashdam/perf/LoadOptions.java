@@ -1,7 +1,6 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConnectOptions;
+import io.splashdam.broker.record.Compression;
 import io.splashdam.perf.embedded.EmbeddedTopic;
 import io.splashdam.perf.kafka.KafkaTopic;
 import io.splashdam.perf.kafka.ProducerSettings;
@@ -9,7 +8,8 @@ import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.Measurement;
 import io.splashdam.perf.load.Meters;
 import io.splashdam.perf.load.TopicPlan;
-import io.splashdam.broker.record.Compression;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,10 +1,5 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConnectOptions;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.OutputOptions;
-import io.splashdam.shell.Terminal;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.embedded.streams.EmbeddedEngine;
 import io.splashdam.perf.jars.FetchOptions;
@@ -17,6 +12,11 @@ import io.splashdam.perf.nexmark.Query;
 import io.splashdam.perf.topology.ApplicationOptions;
 import io.splashdam.perf.topology.ProcessHost;
 import io.splashdam.perf.topology.StreamsLibrary;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

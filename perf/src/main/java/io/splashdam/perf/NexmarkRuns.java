@@ -1,10 +1,6 @@
 package io.splashdam.perf;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.splashdam.shell.Json;
-import io.splashdam.shell.StopSignal;
-import io.splashdam.shell.Table;
-import io.splashdam.shell.Terminal;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.nexmark.NexmarkJob;
@@ -12,6 +8,10 @@ import io.splashdam.perf.topology.RunFigures;
 import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.perf.topology.TopologyDriver;
 import io.splashdam.perf.topology.TopologyHost;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.StopSignal;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,20 +1,19 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** Implements {@code splashdam perf}, whose subcommands are the loads. */
-    @Command(
-            name = "perf",
-            description = "Measure throughput and latency. Latencies count from the time at which each record was due.",
-            footerHeading = "%n",
-            footer = {
-                "With -o json, the last line on standard output is a JSON object: name, durability, records, seconds,",
-                "records_per_s, mb_per_s, p50_us, p95_us, p99_us, p999_us, max_us, cpu_s_per_million, rss_mb and more.",
-                "Progress is printed to standard error."
-            })
+@Command(
+        name = "perf",
+        description = "Measure throughput and latency. Latencies count from the time at which each record was due.",
+        footerHeading = "%n",
+        footer = {
+            "With -o json, the last line on standard output is a JSON object: name, durability, records, seconds,",
+            "records_per_s, mb_per_s, p50_us, p95_us, p99_us, p999_us, max_us, cpu_s_per_million, rss_mb and more.",
+            "Progress is printed to standard error."
+        })
 public final class PerfCommand {
     private PerfCommand() {}
 

@@ -2,14 +2,14 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.shell.Terminal;
+import io.splashdam.broker.record.BatchView;
 import io.splashdam.perf.embedded.EmbeddedProduceLoad;
 import io.splashdam.perf.kafka.KafkaProduceLoad;
 import io.splashdam.perf.kafka.ProducerPlan;
 import io.splashdam.perf.kafka.ProducerSettings;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Figures;
-import io.splashdam.broker.record.BatchView;
+import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

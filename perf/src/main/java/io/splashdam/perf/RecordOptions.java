@@ -2,10 +2,10 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.RecordKeys;
 import io.splashdam.perf.load.RecordValues;
+import io.splashdam.shell.CommandFailure;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.Json;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.report.HtmlReport;
 import io.splashdam.perf.compare.report.MarkdownReport;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

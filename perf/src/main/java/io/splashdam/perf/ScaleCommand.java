@@ -1,10 +1,5 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.OutputOptions;
-import io.splashdam.shell.Table;
-import io.splashdam.shell.Terminal;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.plot.Numbers;
@@ -12,6 +7,11 @@ import io.splashdam.perf.scale.Curve;
 import io.splashdam.perf.scale.CurveResult;
 import io.splashdam.perf.scale.Point;
 import io.splashdam.perf.scale.ScalePlan;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Table;
+import io.splashdam.shell.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package io.splashdam.perf;
 
+import io.splashdam.perf.plot.Numbers;
+import io.splashdam.perf.soak.Growth;
+import io.splashdam.perf.soak.Growth.Verdict;
+import io.splashdam.perf.soak.SoakFiles;
+import io.splashdam.perf.soak.SoakRun;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
-import io.splashdam.perf.plot.Numbers;
-import io.splashdam.perf.soak.Growth;
-import io.splashdam.perf.soak.Growth.Verdict;
-import io.splashdam.perf.soak.SoakFiles;
-import io.splashdam.perf.soak.SoakRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,14 +1,14 @@
 package io.splashdam.perf;
 
+import io.splashdam.perf.embedded.streams.StreamsFigures;
+import io.splashdam.perf.embedded.streams.StreamsLoad;
+import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
-import io.splashdam.perf.embedded.streams.StreamsFigures;
-import io.splashdam.perf.embedded.streams.StreamsLoad;
-import io.splashdam.perf.load.LoadFailure;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -2,11 +2,11 @@ package io.splashdam.perf;
 
 import static io.splashdam.perf.LoadOptions.require;
 
-import io.splashdam.shell.Terminal;
 import io.splashdam.perf.embedded.EmbeddedTransactionsLoad;
 import io.splashdam.perf.kafka.KafkaTransactionsLoad;
 import io.splashdam.perf.load.RecordValues;
 import io.splashdam.perf.measure.Figures;
+import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

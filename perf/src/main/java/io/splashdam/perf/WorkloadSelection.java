@@ -1,12 +1,12 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Comparison;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
 import io.splashdam.perf.compare.streams.StreamsWorkloads;
 import io.splashdam.perf.topology.ApplicationOptions;
+import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 

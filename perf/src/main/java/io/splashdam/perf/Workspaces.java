@@ -1,9 +1,9 @@
 package io.splashdam.perf;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

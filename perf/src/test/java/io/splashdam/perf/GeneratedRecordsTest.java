@@ -112,7 +112,7 @@ class GeneratedRecordsTest {
     }
 
     private static JsonNode run(String commandLine) throws Exception {
-        return LoadsTest.lastLine((commandLine + " --warmup 0 -o json").split(" "));
+        return LoadsIT.lastLine((commandLine + " --warmup 0 -o json").split(" "));
     }
 
     private static List<String> placed(List<Stored> records) {

@@ -1,21 +1,14 @@
 package io.splashdam.samples;
 
-import java.util.Collections;
 import io.splashdam.samples.accesslog.AccessLog;
 import io.splashdam.samples.enrichment.Enrichment;
 import io.splashdam.samples.newsfeed.NewsFeed;
 import io.splashdam.samples.pageviews.PageViews;
 import io.splashdam.samples.payments.Payments;
 import io.splashdam.samples.prices.Prices;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Lists the samples that create their own input. */
 public final class Samples {

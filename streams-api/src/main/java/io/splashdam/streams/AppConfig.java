@@ -1,12 +1,12 @@
 package io.splashdam.streams;
 
+import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.engine.app.StreamsSettings;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
-import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.engine.app.GroupSettingsParser;
 import io.splashdam.streams.engine.app.HandlerSettings;
@@ -14,7 +15,6 @@ import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
 import io.splashdam.streams.errors.StreamsStoppedException;

@@ -1,6 +1,7 @@
 package io.splashdam.streams;
 
 import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.app.AskedStore;
 import io.splashdam.streams.engine.app.BackgroundStart;
@@ -25,7 +26,6 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.state.StateException;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;

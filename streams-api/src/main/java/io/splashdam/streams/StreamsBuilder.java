@@ -1,5 +1,8 @@
 package io.splashdam.streams;
 
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.dsl.Arguments;
 import io.splashdam.streams.engine.dsl.DslGlobalTable;
 import io.splashdam.streams.engine.dsl.DslStream;
@@ -18,9 +21,6 @@ import io.splashdam.streams.engine.topology.ConnectorRef;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.GlobalKTable;

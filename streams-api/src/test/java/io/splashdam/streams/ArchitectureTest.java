@@ -14,13 +14,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.KafkaClientSupplier;
-import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.StreamsApp;
-import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
@@ -39,12 +32,12 @@ class ArchitectureTest {
     private static final String ROOT = "io.splashdam.streams.";
     private static final DescribedPredicate<JavaClass> TOOLS =
             resideInAnyPackage(ROOT + "embedded", ROOT + "picture", ROOT + "http");
-    private static final DescribedPredicate<JavaClass> API =
-            resideInAnyPackage("io.splashdam.streams..").and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
+    private static final DescribedPredicate<JavaClass> API = resideInAnyPackage("io.splashdam.streams..")
+            .and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
 
     /** The layers outside of the API from top to bottom. A package may depend on the packages of lower layers only. */
     private static final List<Set<String>> LAYERS = List.of(
-Set.of("http"),
+            Set.of("http"),
             Set.of("engine.app", "engine.testing"),
             Set.of("embedded"),
             Set.of("engine.kafka"),
@@ -110,7 +103,9 @@ Set.of("http"),
 
     @ArchTest
     static final ArchRule onlyEntryPointsOfTheApiRunTopologies = noClasses()
-            .that(API).and().resideOutsideOfPackage("io.splashdam.streams")
+            .that(API)
+            .and()
+            .resideOutsideOfPackage("io.splashdam.streams")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -123,8 +118,8 @@ Set.of("http"),
 
     /** The relocated artifact contains the API and the engine only. */
     @ArchTest
-    static final ArchRule apiAndEngineNeedNoTools = noClasses()
-.that(not(TOOLS)).should().dependOnClassesThat(TOOLS);
+    static final ArchRule apiAndEngineNeedNoTools =
+            noClasses().that(not(TOOLS)).should().dependOnClassesThat(TOOLS);
 
     @ArchTest
     static final ArchRule onlyOnePackageUsesTheBroker = noClasses()
@@ -133,7 +128,10 @@ Set.of("http"),
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.splashdam.broker.local..", "io.splashdam.broker", "io.splashdam.broker.record..", "io.splashdam.broker.ring..");
+                    "io.splashdam.broker.local..",
+                    "io.splashdam.broker",
+                    "io.splashdam.broker.record..",
+                    "io.splashdam.broker.ring..");
 
     /** Other packages may use the records of Kafka's clients, and the API may create clients. */
     @ArchTest

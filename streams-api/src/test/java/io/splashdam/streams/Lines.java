@@ -1,12 +1,12 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

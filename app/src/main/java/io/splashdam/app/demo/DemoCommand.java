@@ -1,15 +1,14 @@
 package io.splashdam.app.demo;
 
+import io.splashdam.app.demo.DemoRun.Result;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.LineSource;
 import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
-import io.splashdam.connect.file.LineSource;
-import io.splashdam.app.demo.DemoRun.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -147,12 +145,13 @@ public final class DemoCommand implements Callable<Integer> {
         String rate = result.lines() < MIN_LINES_OF_A_RATE
                 ? ""
                 : String.format(" in %.2f s (%,.0f lines/s)", result.seconds(), result.lines() / result.seconds());
-        terminal.out().printf("%n%,d lines and %,d words%s, %,d different words; broker ready after %d ms%n",
-                result.lines(), result.total(), rate, result.distinct(), result.readyMs());
+        terminal.out()
+                .printf(
+                        "%n%,d lines and %,d words%s, %,d different words; broker ready after %d ms%n",
+                        result.lines(), result.total(), rate, result.distinct(), result.readyMs());
     }
 
     private static String utf8(String bytes) {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
-
 }

@@ -2,14 +2,14 @@ package io.splashdam.app.demo;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.file.LineSource;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.connect.file.LineSource;
 import io.splashdam.samples.wordcount.WordCount;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,11 +1,11 @@
 package io.splashdam.app.doctor;
 
-import io.splashdam.shell.Address;
-import io.splashdam.shell.WireProbe;
 import io.splashdam.app.doctor.Finding.Check;
+import io.splashdam.shell.Address;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.KafkaFailures;
+import io.splashdam.shell.WireProbe;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

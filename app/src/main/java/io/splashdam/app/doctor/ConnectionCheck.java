@@ -1,8 +1,8 @@
 package io.splashdam.app.doctor;
 
+import io.splashdam.app.doctor.Finding.Check;
 import io.splashdam.shell.Address;
 import io.splashdam.shell.WireProbe;
-import io.splashdam.app.doctor.Finding.Check;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

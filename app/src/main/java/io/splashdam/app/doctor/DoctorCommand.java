@@ -1,15 +1,15 @@
 package io.splashdam.app.doctor;
 
-import io.splashdam.shell.Address;
-import io.splashdam.shell.WireProbe;
 import io.splashdam.app.doctor.Finding.Check;
 import io.splashdam.app.doctor.Finding.Status;
+import io.splashdam.shell.Address;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
+import io.splashdam.shell.WireProbe;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package io.splashdam.app.doctor;
 
-import io.splashdam.shell.WireProbe;
 import io.splashdam.app.doctor.Finding.Check;
+import io.splashdam.shell.WireProbe;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,5 +13,4 @@
 @NullMarked
 package io.splashdam.app.doctor;
 
-import io.splashdam.shell.WireProbe;
 import org.jspecify.annotations.NullMarked;

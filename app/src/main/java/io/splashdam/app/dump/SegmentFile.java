@@ -1,6 +1,5 @@
 package io.splashdam.app.dump;
 
-import io.splashdam.shell.ByteFormat;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.EndTransactionMarker;
@@ -8,6 +7,7 @@ import io.splashdam.broker.record.MalformedBatchException;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.shell.ByteFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,13 +1,13 @@
 package io.splashdam.app.history;
 
-import io.splashdam.shell.BrokerRequests;
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.Words;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.history.HistoryFiles;
 import io.splashdam.broker.history.HistoryLine;
 import io.splashdam.broker.history.HistoryPage;
 import io.splashdam.broker.history.StateChange;
+import io.splashdam.shell.BrokerRequests;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
 package io.splashdam.app.history;
 
 import io.splashdam.app.layout.ClusterReader;
+import io.splashdam.broker.history.HistoryLine;
+import io.splashdam.broker.history.StateChange;
 import io.splashdam.shell.BrokerRequests;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -13,8 +15,6 @@ import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeText;
 import io.splashdam.shell.TimeoutOption;
 import io.splashdam.shell.Words;
-import io.splashdam.broker.history.HistoryLine;
-import io.splashdam.broker.history.StateChange;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.splashdam.app.quotas;
 
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.broker.config.SettingCatalog;
 import io.splashdam.broker.quota.QuotaType;
+import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.splashdam.app.quotas;
 
+import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -9,7 +10,6 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
-import io.splashdam.broker.quota.QuotaType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

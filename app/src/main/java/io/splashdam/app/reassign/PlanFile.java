@@ -1,11 +1,11 @@
 package io.splashdam.app.reassign;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.PartitionsFile;
-import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.splashdam.app.reassign;
 
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.shell.CommandFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

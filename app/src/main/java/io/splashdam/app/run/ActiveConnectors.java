@@ -9,7 +9,6 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.topology.ConnectorRef;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 

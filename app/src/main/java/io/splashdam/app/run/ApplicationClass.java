@@ -2,9 +2,9 @@ package io.splashdam.app.run;
 
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -34,11 +34,13 @@ final class ApplicationClass {
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     "there is no class " + name + " in " + classpath
-                            + "; --app requires the full name including the package", "");
+                            + "; --app requires the full name including the package",
+                    "");
         } catch (LinkageError e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "class " + name + " cannot be loaded (" + e + "); is a jar missing in --classpath?", "");
+                    "class " + name + " cannot be loaded (" + e + "); is a jar missing in --classpath?",
+                    "");
         }
         return Application.class.isAssignableFrom(found) ? instance(found) : ofStaticMethod(found);
     }
@@ -59,7 +61,8 @@ final class ApplicationClass {
             try {
                 urls.add(path.toUri().toURL());
             } catch (MalformedURLException e) {
-                throw new CommandFailure(ExitCode.USAGE, "--classpath " + path + " cannot be used: " + e.getMessage(), "");
+                throw new CommandFailure(
+                        ExitCode.USAGE, "--classpath " + path + " cannot be used: " + e.getMessage(), "");
             }
         }
         return urls.toArray(URL[]::new);
@@ -73,7 +76,8 @@ final class ApplicationClass {
         } catch (ReflectiveOperationException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    type.getName() + " requires a public constructor without parameters (" + e + ")", "");
+                    type.getName() + " requires a public constructor without parameters (" + e + ")",
+                    "");
         }
     }
 
@@ -88,7 +92,8 @@ final class ApplicationClass {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     type.getName() + ": topology() returns a topology of Kafka Streams; change the imports as described"
-                            + " in docs/from-kafka-streams.md", "");
+                            + " in docs/from-kafka-streams.md",
+                    "");
         }
         if (!Modifier.isStatic(method.getModifiers())
                 || !ProcessorTopology.class.isAssignableFrom(method.getReturnType())) {
@@ -116,7 +121,8 @@ final class ApplicationClass {
                 ExitCode.FAILED,
                 type.getName()
                         + " is not an application: expected `public static Topology topology()` or a class that implements "
-                        + Application.class.getName(), "");
+                        + Application.class.getName(),
+                "");
     }
 
     private static CommandFailure threw(Class<?> type, InvocationTargetException e) {

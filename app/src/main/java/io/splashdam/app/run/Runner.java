@@ -1,8 +1,12 @@
 package io.splashdam.app.run;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.Application;
+import io.splashdam.streams.State;
+import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -10,24 +14,17 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.topology.ConnectorRef;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.picture.TopologyPicture;
-import io.splashdam.streams.http.StateServer;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.Application;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.http.StateServer;
+import io.splashdam.streams.picture.TopologyPicture;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /** Runs an application and its connectors until they end, fail, or get SIGTERM. */
 final class Runner {

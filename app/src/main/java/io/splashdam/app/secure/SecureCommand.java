@@ -1,13 +1,13 @@
 package io.splashdam.app.secure;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.Terminal;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.IpLiteral;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.server.tls.CertificateAuthority;
 import io.splashdam.server.tls.Identity;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Terminal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.splashdam.app.secure;
 
-import io.splashdam.shell.KafkaFailures;
 import io.splashdam.broker.cluster.security.Passwords;
+import io.splashdam.shell.KafkaFailures;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,5 +1,6 @@
 package io.splashdam.app.secure;
 
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -8,7 +9,6 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
-import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.splashdam.app.server;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.Terminal;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.BrokerConfigSources;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.splashdam.app.topics;
 
-import io.splashdam.shell.KafkaFailures;
 import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
+import io.splashdam.shell.KafkaFailures;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

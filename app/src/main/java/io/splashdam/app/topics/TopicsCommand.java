@@ -1,5 +1,6 @@
 package io.splashdam.app.topics;
 
+import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -8,7 +9,6 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
-import io.splashdam.app.topics.DescribedTopic.DescribedPartition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

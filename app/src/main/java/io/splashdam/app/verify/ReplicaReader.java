@@ -1,7 +1,7 @@
 package io.splashdam.app.verify;
 
-import io.splashdam.shell.BrokerRequests;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.shell.BrokerRequests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package io.splashdam.app.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.app.doctor.Finding.Status;
 import io.splashdam.shell.Address;
 import io.splashdam.shell.WireProbe;
-import io.splashdam.app.doctor.Finding.Status;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

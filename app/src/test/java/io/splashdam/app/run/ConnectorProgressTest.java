@@ -2,8 +2,8 @@ package io.splashdam.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.connect.runtime.ConnectorStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,9 @@ class ConnectorProgressTest {
     private final ConnectorProgress connectorProgress = new ConnectorProgress(0);
 
     private static List<ConnectorStatus> done(long read, long bad, long written) {
-        return List.of(new ConnectorStatus("orders", true, ConnectorState.RUNNING, read, bad, 0, null), new ConnectorStatus("table", false, ConnectorState.RUNNING, written, 0, 0, null));
+        return List.of(
+                new ConnectorStatus("orders", true, ConnectorState.RUNNING, read, bad, 0, null),
+                new ConnectorStatus("table", false, ConnectorState.RUNNING, written, 0, 0, null));
     }
 
     @Test

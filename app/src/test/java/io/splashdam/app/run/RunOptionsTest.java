@@ -1,15 +1,12 @@
 package io.splashdam.app.run;
 
-import io.splashdam.app.CommandRun;
-import io.splashdam.shell.Terminal;
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.splashdam.app.CommandRun;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,9 +100,7 @@ class RunOptionsTest {
             })
     void whatCannotBeStartedIsSaidInOneLine(String app, String classpath, int exitCode, String message) {
         CommandRun run = CommandRun.of("run", "--app", app, "--classpath", classpath, "--bootstrap", "127.0.0.1:1");
-        assertThat(run.err())
-                .startsWith("splashdam run: " + message)
-                .hasLineCount(1);
+        assertThat(run.err()).startsWith("splashdam run: " + message).hasLineCount(1);
         assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 

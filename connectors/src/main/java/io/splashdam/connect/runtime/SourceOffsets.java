@@ -2,9 +2,9 @@ package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
+import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.task.Outputs;
-import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.ring.Ring;
 

@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicChanges;
@@ -13,6 +12,7 @@ import io.splashdam.broker.log.LogConfig;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;

@@ -1,6 +1,5 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.metrics.ThrottleMetrics;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -15,6 +14,7 @@ import io.splashdam.broker.follower.ReplicaFetcher;
 import io.splashdam.broker.follower.Scheduler;
 import io.splashdam.broker.log.LogCheckpoint;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.metrics.ThrottleMetrics;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.LeaderServices;
 import io.splashdam.broker.partition.Leadership;

@@ -1,11 +1,11 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.follower.Scheduler;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.metrics.TopicMetrics;
 import io.splashdam.broker.replication.IsrChannel;
 import java.io.IOException;
 import java.util.function.Consumer;

@@ -1,11 +1,5 @@
 package io.splashdam.server;
 
-import io.splashdam.server.api.ApiContext;
-import io.splashdam.server.api.ApiRouter;
-import io.splashdam.server.api.FetchSessions;
-import io.splashdam.server.api.RequestMetrics;
-import io.splashdam.server.api.RequestTimer;
-import io.splashdam.server.api.SlowRequestLog;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.ListenerFactory;
 import io.splashdam.broker.cluster.Node;
@@ -15,13 +9,19 @@ import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.config.NetworkConfig;
 import io.splashdam.broker.config.NetworkConfig.Limits;
 import io.splashdam.broker.config.SecurityProtocol;
+import io.splashdam.broker.observe.EventLine;
+import io.splashdam.broker.quota.ClientQuotas;
+import io.splashdam.broker.quota.ConnectionRates;
+import io.splashdam.server.api.ApiContext;
+import io.splashdam.server.api.ApiRouter;
+import io.splashdam.server.api.FetchSessions;
+import io.splashdam.server.api.RequestMetrics;
+import io.splashdam.server.api.RequestTimer;
+import io.splashdam.server.api.SlowRequestLog;
 import io.splashdam.server.login.NodeAuthentication;
 import io.splashdam.server.net.FrameHandler;
 import io.splashdam.server.net.ListenerSettings;
 import io.splashdam.server.net.SharedLimits;
-import io.splashdam.broker.observe.EventLine;
-import io.splashdam.broker.quota.ClientQuotas;
-import io.splashdam.broker.quota.ConnectionRates;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -54,7 +54,8 @@ public final class KafkaListeners implements ListenerFactory {
         FrameHandler handler = protocol == SecurityProtocol.PLAINTEXT
                 ? router
                 : ((NodeAuthentication) broker.authentication()).protect(listener.bind(), router);
-        var opened = io.splashdam.server.net.SocketListener.start(host, port, settings(network), common.limits(), handler);
+        var opened =
+                io.splashdam.server.net.SocketListener.start(host, port, settings(network), common.limits(), handler);
         int boundPort = opened.address().getPort();
         Node advertised = node(broker, listener, boundPort);
         node.set(advertised);
@@ -188,7 +189,8 @@ public final class KafkaListeners implements ListenerFactory {
      * @param forget removes the listener's metrics
      * @param host the address it is bound to, for display
      */
-    record Listening(io.splashdam.server.net.SocketListener listener, ApiRouter router, Runnable forget, String host, int port)
+    record Listening(
+            io.splashdam.server.net.SocketListener listener, ApiRouter router, Runnable forget, String host, int port)
             implements Listener {
         @Override
         public void close() {

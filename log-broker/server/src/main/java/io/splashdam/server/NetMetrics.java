@@ -1,10 +1,10 @@
 package io.splashdam.server;
 
+import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.broker.observe.MetricSource;
 import io.splashdam.server.api.ApiRouter;
 import io.splashdam.server.net.SharedLimits;
 import io.splashdam.server.net.SocketListener;
-import io.splashdam.broker.observe.MetricPage;
-import io.splashdam.broker.observe.MetricSource;
 
 /**
  * Exports the metrics of one listener: its connections, requests in flight and waiting fetches. Limits are shared by

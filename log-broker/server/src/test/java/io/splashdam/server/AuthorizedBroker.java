@@ -1,9 +1,9 @@
 package io.splashdam.server;
 
-import io.splashdam.broker.access.SampleRequest;
-import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.access.SampleRequest;
+import io.splashdam.broker.access.SecurityFixtures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.splashdam.perf.compare;
 
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.compare.Report.Program;
 import io.splashdam.perf.kafka.TopicAdmin;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

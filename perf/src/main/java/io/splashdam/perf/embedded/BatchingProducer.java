@@ -1,9 +1,9 @@
 package io.splashdam.perf.embedded;
 
-import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.broker.record.Compression;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.Schedule;
-import io.splashdam.broker.record.Compression;
+import io.splashdam.streams.engine.task.PartitionHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

@@ -1,11 +1,11 @@
 package io.splashdam.perf.embedded;
 
 import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.broker.record.BatchView;
-import io.splashdam.broker.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

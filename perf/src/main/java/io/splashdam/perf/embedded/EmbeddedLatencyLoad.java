@@ -1,17 +1,17 @@
 package io.splashdam.perf.embedded;
 
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.Compression;
+import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.perf.load.DueTimes;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.broker.record.BatchView;
-import io.splashdam.broker.record.Compression;
-import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

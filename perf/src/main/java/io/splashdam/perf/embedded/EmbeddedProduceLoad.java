@@ -1,11 +1,11 @@
 package io.splashdam.perf.embedded;
 
+import io.splashdam.broker.record.Compression;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.Schedule;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.broker.record.Compression;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;

@@ -1,14 +1,14 @@
 package io.splashdam.perf.embedded;
 
 import io.splashdam.broker.local.LocalTransactionalProducer;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.Compression;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordValues;
 import io.splashdam.perf.load.Schedule;
 import io.splashdam.perf.measure.Meter;
-import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.broker.record.BatchView;
-import io.splashdam.broker.record.Compression;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,10 +1,10 @@
 package io.splashdam.perf.kafka;
 
+import io.splashdam.perf.load.TopicPlan;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.KafkaFailures;
-import io.splashdam.perf.load.TopicPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.splashdam.perf.kafka;
 
-import io.splashdam.shell.ConnectOptions;
-import io.splashdam.shell.KafkaFailures;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.TopicAccess;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.KafkaFailures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.splashdam.perf.kafka;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.perf.load.TopicPlan;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.KafkaFailures;
-import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.load.TopicPlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.splashdam.perf.soak;
 
-import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.kafka.soak.MixedLoad;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Produced;

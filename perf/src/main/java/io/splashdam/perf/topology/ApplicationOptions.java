@@ -1,7 +1,7 @@
 package io.splashdam.perf.topology;
 
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.perf.measure.ShownSettings;
+import io.splashdam.shell.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

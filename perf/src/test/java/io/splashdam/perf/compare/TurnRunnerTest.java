@@ -2,9 +2,9 @@ package io.splashdam.perf.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.shell.ConnectOptions;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
+import io.splashdam.shell.ConnectOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

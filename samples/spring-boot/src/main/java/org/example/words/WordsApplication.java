@@ -1,11 +1,11 @@
 package org.example.words;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;

@@ -1,14 +1,14 @@
 package io.splashdam.samples.pageviews;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.embedded.TopicReader;
-import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;

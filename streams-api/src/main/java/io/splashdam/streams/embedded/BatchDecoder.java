@@ -1,12 +1,12 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.operator.Column;
-import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.runtime.SourceBatch;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.streams.engine.operator.Column;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.runtime.SourceBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

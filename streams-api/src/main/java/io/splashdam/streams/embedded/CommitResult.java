@@ -1,8 +1,8 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.broker.local.LocalException;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 

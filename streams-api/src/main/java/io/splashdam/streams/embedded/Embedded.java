@@ -1,9 +1,12 @@
 package io.splashdam.streams.embedded;
 
-import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.GroupOffsets.Committed;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutOfRangePolicy;
@@ -11,9 +14,6 @@ import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.RecordSource;
 import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.broker.local.GroupOffsets.Committed;
-import io.splashdam.broker.local.LocalClient;
-import io.splashdam.state.changelog.ChangelogReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalGroupMember;
 import io.splashdam.broker.local.LocalTransactionalProducer;
 import io.splashdam.broker.local.TopicBatches;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

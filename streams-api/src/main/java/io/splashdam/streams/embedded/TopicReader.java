@@ -1,12 +1,12 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.broker.local.LocalClient;
-import io.splashdam.state.ByteSink;
 import java.util.List;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;

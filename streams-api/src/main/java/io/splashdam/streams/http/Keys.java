@@ -1,8 +1,8 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StandardCodecs;
-import io.splashdam.state.ByteSink;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.http;
 
+import io.splashdam.state.StorePage;
+import io.splashdam.streams.State;
+import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.engine.app.AskedStore;
 import io.splashdam.streams.engine.app.StoreOwner;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.picture.TopologyPicture;
-import io.splashdam.state.StorePage;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.http;
 
-import io.splashdam.streams.engine.app.AskedStore;
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.StorePage;
 import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.app.AskedStore;
+import io.splashdam.streams.engine.serde.Codec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.dsl.Arguments;
 import io.splashdam.streams.engine.stores.BuiltInSuppliers;
-import io.splashdam.state.StoreShape;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.BuiltInDslStoreSuppliers;

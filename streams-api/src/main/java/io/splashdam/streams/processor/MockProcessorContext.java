@@ -1,8 +1,8 @@
 package io.splashdam.streams.processor;
 
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.testing.MockSource;
 import io.splashdam.streams.engine.testing.MockTask;
-import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import java.io.File;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.serde;
 
-import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.CodecSerde;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;

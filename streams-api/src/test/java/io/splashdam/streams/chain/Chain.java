@@ -1,10 +1,10 @@
 package io.splashdam.streams.chain;
 
-import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.chain;
 
-import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.streams.State;
+import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.BufferedReader;
 import java.io.File;
@@ -57,7 +57,8 @@ final class ChainChild implements AutoCloseable {
     /** @param where a bootstrap address, or empty to use an embedded broker in {@code directory} */
     static ChainChild start(Path directory, String where, boolean isCaching, int records, long seed)
             throws IOException {
-        return new ChainChild(new ProcessBuilder(JavaCommand.of("-Xmx400m", ChainChild.class, directory, where, isCaching, records, seed))
+        return new ChainChild(new ProcessBuilder(
+                        JavaCommand.of("-Xmx400m", ChainChild.class, directory, where, isCaching, records, seed))
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File(directory.toFile(), "child.err")))
                 .start());
     }

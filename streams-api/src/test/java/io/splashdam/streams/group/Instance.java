@@ -1,8 +1,8 @@
 package io.splashdam.streams.group;
 
 import io.splashdam.broker.process.JavaCommand;
-import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.BufferedReader;
 import java.io.File;
@@ -46,7 +46,8 @@ final class Instance {
         Files.createDirectories(directory);
         had.clear();
         had.addAll(onDisk());
-        process = new ProcessBuilder(JavaCommand.of("-Dlogback.configurationFile=logback-test.xml", Instance.class, directory, bootstrap, standbys))
+        process = new ProcessBuilder(JavaCommand.of(
+                        "-Dlogback.configurationFile=logback-test.xml", Instance.class, directory, bootstrap, standbys))
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File(directory.toFile(), "instance.err")))
                 .start();
         Thread reader = new Thread(() -> read(process), "instance-output");

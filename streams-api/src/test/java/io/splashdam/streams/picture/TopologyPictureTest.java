@@ -2,8 +2,6 @@ package io.splashdam.streams.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.streams.picture.LayeredLayout.Path;
-import io.splashdam.streams.picture.LayeredLayout.Point;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -17,6 +15,8 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.picture.LayeredLayout.Path;
+import io.splashdam.streams.picture.LayeredLayout.Point;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package org.example.dropin;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;

@@ -30,7 +30,7 @@ import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.WindowStore;
 
 /**
- * An application with every kind of state, which {@code TakeoverTest} continues with the other library. The key of
+ * An application with every kind of state, which {@code TakeoverIT} continues with the other library. The key of
  * each result begins with the name of its operator. Most stores have generated names, which must be equal too.
  */
 public final class ContinuedApplication {

@@ -32,7 +32,7 @@ import org.apache.kafka.streams.state.Stores;
 
 /**
  * An application with every kind of store and internal topic. It ends after it has processed the input of {@code
- * InternalTopicsTest}.
+ * InternalTopicsIT}.
  */
 public final class EveryStore {
     private static final Duration SIZE = ofMillis(100);

@@ -159,7 +159,7 @@ public final class QueryPrograms {
         return seen;
     }
 
-    /** Adds the records of a changelog. InternalTopicsTest compares the timestamps of sessions and deletions. */
+    /** Adds the records of a changelog. InternalTopicsIT compares the timestamps of sessions and deletions. */
     private static void addChangelog(TopologyTestDriver driver, String store, List<String> seen) {
         HexFormat hex = HexFormat.of();
         for (TestRecord<byte[], byte[]> record : driver.createOutputTopic(

@@ -76,7 +76,8 @@ public final class KafkaProcess implements AutoCloseable {
     }
 
     private static Process java(Path output, String... command) throws IOException {
-        List<String> all = JavaCommand.withClassPath(JARS.toAbsolutePath().normalize() + "/*", "-Xmx512m", "-Dlog4j2.level=INFO");
+        List<String> all =
+                JavaCommand.withClassPath(JARS.toAbsolutePath().normalize() + "/*", "-Xmx512m", "-Dlog4j2.level=INFO");
         all.addAll(List.of(command));
         return new ProcessBuilder(all)
                 .redirectErrorStream(true)

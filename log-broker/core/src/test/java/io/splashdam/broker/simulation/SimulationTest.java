@@ -51,7 +51,7 @@ class SimulationTest {
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError(
                     "Seed " + seed + " found: " + e
-                            + "\nRepeat with: mvn -pl log-broker/core test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false"
+                            + "\nRepeat with: mvn -pl log-broker/core test -Dtest=SimulationTest"
                             + " -DargLine='-Dsimulation.seed=" + seed + " -Dsimulation.seeds=1'",
                     e);
         }

@@ -66,7 +66,7 @@ class WholeTransactionSimulationTest {
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError(
                     "Seed " + seed + " found: " + e
-                            + "\nRepeat with: mvn -pl log-broker/core test -Dtest=WholeTransactionSimulationTest -Dsurefire.failIfNoSpecifiedTests=false"
+                            + "\nRepeat with: mvn -pl log-broker/core test -Dtest=WholeTransactionSimulationTest"
                             + " -DargLine='-Dsimulation.seed=" + seed + " -Dsimulation.seeds=1'",
                     e);
         }

@@ -5,6 +5,14 @@ import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.Forwarding;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -23,14 +31,6 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.controller.QuorumController;
-import java.nio.ByteBuffer;
-import java.time.InstantSource;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Routes the requests of the controller listener, in all versions of Kafka 4.4. Delegation tokens are left out.

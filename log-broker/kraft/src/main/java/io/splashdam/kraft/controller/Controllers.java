@@ -5,6 +5,11 @@ import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.metadata.SettingRules;
 import io.splashdam.kraft.metadata.SettingSchema;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Time;
@@ -16,11 +21,6 @@ import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.fault.FaultHandler;
 import org.apache.kafka.server.fault.LoggingFaultHandler;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /** Configures Kafka's controller for a node. */
 public final class Controllers {

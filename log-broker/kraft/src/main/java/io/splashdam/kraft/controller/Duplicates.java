@@ -1,12 +1,12 @@
 package io.splashdam.kraft.controller;
 
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 
 /** Finds what a request names more than once. As in Kafka, none of these entries is executed. */
 final class Duplicates {

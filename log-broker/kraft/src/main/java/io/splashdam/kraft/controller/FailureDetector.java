@@ -1,14 +1,10 @@
 package io.splashdam.kraft.controller;
 
+import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.raft.LatestImage;
 import io.splashdam.kraft.rpc.Ports;
 import io.splashdam.server.net.Connection;
-import io.splashdam.broker.observe.EventLine;
-import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
-import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.controller.Controller;
-import org.apache.kafka.metadata.BrokerRegistration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +12,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.controller.Controller;
+import org.apache.kafka.metadata.BrokerRegistration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

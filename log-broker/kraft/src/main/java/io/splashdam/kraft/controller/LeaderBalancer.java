@@ -1,9 +1,13 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.broker.config.ClusterConfig;
+import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.raft.LatestImage;
-import io.splashdam.broker.observe.EventLine;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
@@ -11,10 +15,6 @@ import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.metadata.Replicas;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

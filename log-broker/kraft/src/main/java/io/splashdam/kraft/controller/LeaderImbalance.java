@@ -1,10 +1,10 @@
 package io.splashdam.kraft.controller;
 
-import org.apache.kafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
 
 /** Selects the partitions for an automatic election of preferred leaders. Pure, and not thread-safe. */
 final class LeaderImbalance {

@@ -1,6 +1,7 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.kraft.raft.RaftNode;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.EndpointType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -18,7 +19,6 @@ import org.apache.kafka.common.message.UnregisterControllerResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.controller.BrokerSessions;
 import org.apache.kafka.controller.QuorumController;
-import java.util.concurrent.CompletableFuture;
 
 /** Handles the requests that register, describe and remove brokers (KIP-631) and controllers (KIP-919). */
 record NodeApis(RaftNode raft, QuorumController controller, FailureDetector detector) {

@@ -2,6 +2,7 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.broker.access.Caller;
 import io.splashdam.server.net.Connection;
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -9,7 +10,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.controller.ControllerRequestContext;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**

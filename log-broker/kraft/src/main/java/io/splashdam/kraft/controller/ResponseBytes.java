@@ -1,15 +1,15 @@
 package io.splashdam.kraft.controller;
 
-import org.apache.kafka.common.network.Send;
-import org.apache.kafka.common.network.TransferableChannel;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.SendBuilder;
-import org.apache.kafka.common.requests.RequestHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import org.apache.kafka.common.network.Send;
+import org.apache.kafka.common.network.TransferableChannel;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.SendBuilder;
+import org.apache.kafka.common.requests.RequestHeader;
 
 /** Encodes a response in memory. Records of the metadata log are copied, because their files may be deleted at any time. */
 final class ResponseBytes implements TransferableChannel {

@@ -1,6 +1,8 @@
 package io.splashdam.kraft.controller;
 
 import io.splashdam.broker.cluster.security.ResourceType;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreateAclsResponseData;
@@ -12,8 +14,6 @@ import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DeleteAclsResponse;
 import org.apache.kafka.controller.Controller;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /** Handles CreateAcls, DeleteAcls and AlterClientQuotas. */
 final class SecurityApis {

@@ -2,13 +2,6 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.common.requests.DeleteTopicsRequest;
-import org.apache.kafka.controller.Controller;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.DeleteTopicsRequest;
+import org.apache.kafka.controller.Controller;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DeleteTopics. Clients give names, or ids since version 6, while Kafka's controller deletes by id. */

@@ -2,12 +2,12 @@ package io.splashdam.kraft.controller;
 
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.ControllerChannel;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
-import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Waits until a controller that has joined an existing quorum is a voter. The node is not ready before, because an operator who

@@ -8,6 +8,11 @@ import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.BlockingConnection;
 import io.splashdam.server.login.ClientSecurity;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -16,11 +21,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.VersionRange;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeSet;
 
 /** Refuses a cluster that uses what this broker does not support. */
 public final class Compatibility {

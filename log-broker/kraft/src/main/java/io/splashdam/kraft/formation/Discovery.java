@@ -6,7 +6,6 @@ import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.BlockingConnection;
 import io.splashdam.server.login.ClientSecurity;
-import org.apache.kafka.common.Uuid;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

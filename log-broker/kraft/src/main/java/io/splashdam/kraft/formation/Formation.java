@@ -1,7 +1,6 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
-import org.apache.kafka.common.Uuid;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
-import org.apache.kafka.common.Uuid;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.formation;
 
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,14 +8,14 @@ import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.raft.FileQuorumStateStore;
-import org.apache.kafka.snapshot.FileRawSnapshotWriter;
-import org.apache.kafka.snapshot.Snapshots;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.raft.FileQuorumStateStore;
+import org.apache.kafka.snapshot.FileRawSnapshotWriter;
+import org.apache.kafka.snapshot.Snapshots;
 import org.jspecify.annotations.Nullable;
 
 /**

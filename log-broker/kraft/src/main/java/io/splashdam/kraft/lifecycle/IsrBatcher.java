@@ -1,11 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
-import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.broker.replication.IsrChange;
 import io.splashdam.broker.replication.IsrChannel;
-import org.apache.kafka.common.message.AlterPartitionResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.requests.AlterPartitionRequest;
+import io.splashdam.kraft.concurrent.TaskThread;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +12,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.AlterPartitionRequest;
 
 /**
  * Sends changes of the in-sync replicas. One request is in flight, and the changes that arrive meanwhile form the next. Each

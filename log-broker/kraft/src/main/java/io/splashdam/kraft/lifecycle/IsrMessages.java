@@ -2,16 +2,16 @@ package io.splashdam.kraft.lifecycle;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.replication.IsrChange;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AlterPartitionRequestData;
-import org.apache.kafka.common.message.AlterPartitionResponseData;
-import org.apache.kafka.metadata.LeaderRecoveryState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionRequestData;
+import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.metadata.LeaderRecoveryState;
 
 /** Converts changes of the in-sync replicas to and from AlterPartition (KIP-497). Pure. */
 public final class IsrMessages {

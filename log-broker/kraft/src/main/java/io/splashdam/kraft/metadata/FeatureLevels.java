@@ -1,5 +1,7 @@
 package io.splashdam.kraft.metadata;
 
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.controller.QuorumFeatures;
 import org.apache.kafka.image.FeaturesImage;
 import org.apache.kafka.metadata.VersionRange;
@@ -7,8 +9,6 @@ import org.apache.kafka.metadata.bootstrap.BootstrapMetadata;
 import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.common.MetadataVersion;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Defines the levels of Kafka's features (KIP-584) that nodes support, and those of a new cluster. */
 public final class FeatureLevels {

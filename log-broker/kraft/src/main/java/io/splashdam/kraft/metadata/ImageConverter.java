@@ -9,14 +9,6 @@ import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.image.FeaturesImage;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.metadata.BrokerRegistration;
-import org.apache.kafka.metadata.PartitionRegistration;
-import org.apache.kafka.metadata.Replicas;
-import org.apache.kafka.server.common.Feature;
-import org.apache.kafka.server.common.KRaftVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,6 +19,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.image.FeaturesImage;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
+import org.apache.kafka.server.common.Feature;
+import org.apache.kafka.server.common.KRaftVersion;
 
 /** Converts Kafka's images of the metadata to Splashdam's. Only the topics that have changed are converted. Not thread-safe. */
 // Kafka's images share their unchanged parts, so references are compared.

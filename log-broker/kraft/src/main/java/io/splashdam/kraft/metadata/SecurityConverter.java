@@ -5,14 +5,14 @@ import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.cluster.security.ScramCredential;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.metadata.authorizer.StandardAcl;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.authorizer.StandardAcl;
 
 /** Converts the users, ACLs and quotas of Kafka's images. Only the parts that have changed are converted. Thread-safe. */
 // Kafka's images share their unchanged parts, so references are compared.

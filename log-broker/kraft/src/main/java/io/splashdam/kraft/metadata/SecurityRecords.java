@@ -5,13 +5,13 @@ import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.cluster.security.ScramCredential;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.cluster.security.SecurityImage;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.AccessControlEntryRecord;
 import org.apache.kafka.common.metadata.ClientQuotaRecord;
 import org.apache.kafka.common.metadata.UserScramCredentialRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Describes users, ACLs and quotas with Kafka's metadata records. This is the inverse of {@link SecurityConverter}. Pure. */
 final class SecurityRecords {

@@ -5,14 +5,14 @@ import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.controller.ConfigurationValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.controller.ConfigurationValidator;
 
 /** Validates the settings of topics, brokers and groups with the rules of a single node. Immutable. */
 public final class SettingRules implements ConfigurationValidator {

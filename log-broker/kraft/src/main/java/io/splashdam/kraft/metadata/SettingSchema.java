@@ -5,13 +5,13 @@ import io.splashdam.broker.config.ConfigDescription;
 import io.splashdam.broker.config.ConfigSource;
 import io.splashdam.broker.config.SettingCatalog;
 import io.splashdam.broker.config.TopicConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.metadata.KafkaConfigSchema;
 import org.apache.kafka.server.config.ConfigSynonym;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 /** Describes Splashdam's settings to Kafka's controller, which needs their types and defaults. */
 public final class SettingSchema {

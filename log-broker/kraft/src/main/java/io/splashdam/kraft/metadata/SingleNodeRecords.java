@@ -6,6 +6,10 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TransactionVersion;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -17,10 +21,6 @@ import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.MetadataVersion;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Describes a single node with Kafka's metadata records, as a cluster whose only broker has shut down (ADR 24). Pure. */
 public final class SingleNodeRecords {

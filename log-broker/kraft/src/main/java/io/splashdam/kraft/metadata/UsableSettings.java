@@ -3,8 +3,6 @@ package io.splashdam.kraft.metadata;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.DynamicBrokerConfig;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.image.ConfigurationsImage;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +10,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.image.ConfigurationsImage;
 import org.jspecify.annotations.Nullable;
 
 /**

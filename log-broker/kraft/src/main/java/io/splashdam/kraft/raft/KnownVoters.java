@@ -3,13 +3,13 @@ package io.splashdam.kraft.raft;
 import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.formation.QuorumDirectory;
-import org.apache.kafka.common.Node;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.kafka.common.Node;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

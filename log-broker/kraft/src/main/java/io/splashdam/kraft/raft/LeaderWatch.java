@@ -1,5 +1,8 @@
 package io.splashdam.kraft.raft;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
@@ -14,9 +17,6 @@ import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
-import java.util.Collection;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**

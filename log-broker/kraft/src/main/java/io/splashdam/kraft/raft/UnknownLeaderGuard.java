@@ -1,5 +1,10 @@
 package io.splashdam.kraft.raft;
 
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.message.EndQuorumEpochResponseData;
 import org.apache.kafka.common.network.ListenerName;
@@ -11,11 +16,6 @@ import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.server.common.KRaftVersion;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Keeps Kafka's Raft client from learning the id of a leader without its address, which makes version 4.4 fail. This affects a

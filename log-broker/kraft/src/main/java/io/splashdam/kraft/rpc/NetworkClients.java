@@ -1,6 +1,7 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.server.login.ClientSecurity;
+import java.util.Map;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ManualMetadataUpdater;
@@ -12,7 +13,6 @@ import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 

@@ -1,12 +1,12 @@
 package io.splashdam.kraft.rpc;
 
 import io.splashdam.broker.config.Endpoint;
-import org.apache.kafka.common.Node;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import org.apache.kafka.common.Node;
 
 /** Finds out whether a process listens on a port. */
 public final class Ports {

@@ -1,7 +1,7 @@
 package org.apache.kafka.controller;
 
-import org.apache.kafka.metadata.BrokerRegistration;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.metadata.BrokerRegistration;
 
 /** Ends the session of a broker. This class is Splashdam's; it is in Kafka's package because sessions are not public. */
 public final class BrokerSessions {

@@ -8,7 +8,6 @@ import io.splashdam.kraft.formation.Formation.Refuse;
 import io.splashdam.kraft.formation.Formation.Step;
 import io.splashdam.kraft.formation.Formation.Store;
 import io.splashdam.kraft.formation.Formation.Wait;
-import org.apache.kafka.common.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class FormationTest {

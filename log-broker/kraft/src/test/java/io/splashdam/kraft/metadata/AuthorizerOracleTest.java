@@ -11,17 +11,6 @@ import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.config.IpLiteral;
-import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
-import org.apache.kafka.server.authorizer.Action;
-import org.apache.kafka.server.authorizer.AuthorizationResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.InstantSource;
@@ -33,6 +22,17 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
+import org.apache.kafka.server.authorizer.Action;
+import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,16 +97,10 @@ class AuthorizerOracleTest {
         ResourceType type = any(TYPES);
         String name = any(NAMES);
         var resource = new ResourcePattern(
-                org.apache.kafka.common.resource.ResourceType.fromCode(type.code()),
-                name,
-                PatternType.LITERAL);
+                org.apache.kafka.common.resource.ResourceType.fromCode(type.code()), name, PatternType.LITERAL);
         for (AclOperation operation : EnumSet.complementOf(EnumSet.of(AclOperation.ALL))) {
             var action = new Action(
-                    org.apache.kafka.common.acl.AclOperation.valueOf(operation.name()),
-                    resource,
-                    1,
-                    false,
-                    false);
+                    org.apache.kafka.common.acl.AclOperation.valueOf(operation.name()), resource, 1, false, false);
             assertThat(ours.permissionsOf(caller).allows(operation, type, name))
                     .as("%s %s with %s", caller, action, image)
                     .isEqualTo(kafka.authorize(context, List.of(action)).get(0) == AuthorizationResult.ALLOWED);

@@ -9,15 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.config.BrokerConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.RemoveTopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.server.common.KRaftVersion;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ImageConverterTest {

@@ -1,5 +1,7 @@
 package io.splashdam.kraft.metadata;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -9,8 +11,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Builds images of Kafka's metadata from records. */
 public final class Images {

@@ -2,7 +2,11 @@ package io.splashdam.kraft.simulation;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.simulation.cluster.Controllers;
 import io.splashdam.kraft.metadata.ImageConverter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.metadata.BeginTransactionRecord;
 import org.apache.kafka.common.metadata.EndTransactionRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -13,10 +17,6 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.server.common.KRaftVersion;
-import io.splashdam.broker.simulation.cluster.Controllers;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Consumer;
 
 /** Checks that all controllers commit the same batches, and converts these to the images of brokers. */
 final class CommittedMetadata implements Consumer<RecordBatch> {

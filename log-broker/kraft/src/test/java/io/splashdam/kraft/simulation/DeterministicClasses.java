@@ -1,7 +1,5 @@
 package io.splashdam.kraft.simulation;
 
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.queue.KafkaEventQueue;
 import io.splashdam.broker.simulation.cluster.Controllers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +8,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.UUID;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.queue.KafkaEventQueue;
 
 /**
  * Loads a private copy of the control plane in which Kafka's controller has no thread and draws topic ids from the seed.

@@ -1,5 +1,6 @@
 package io.splashdam.kraft.simulation;
 
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
@@ -8,7 +9,6 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
-import java.nio.ByteBuffer;
 
 /** Holds the snapshot with the first voters. */
 final class MemorySnapshot implements RawSnapshotWriter, RawSnapshotReader {

@@ -4,22 +4,22 @@ import static io.splashdam.kraft.simulation.SimulatedQuorum.CONTEXT;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.replication.IsrChange;
+import io.splashdam.broker.simulation.cluster.Controllers;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import io.splashdam.kraft.formation.NodeIdentity;
 import io.splashdam.kraft.lifecycle.BrokerLifecycle;
 import io.splashdam.kraft.lifecycle.IsrMessages;
 import io.splashdam.kraft.lifecycle.Registration;
-import io.splashdam.broker.replication.IsrChange;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.controller.BrokerSessions;
-import io.splashdam.broker.simulation.cluster.Controllers;
-import io.splashdam.broker.simulation.cluster.SimulatedProcess;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a broker process to the simulated quorum. The real lifecycle decides its heartbeats, and real code builds its requests. */

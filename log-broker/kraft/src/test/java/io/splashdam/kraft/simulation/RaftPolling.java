@@ -1,13 +1,13 @@
 package io.splashdam.kraft.simulation;
 
-import org.apache.kafka.raft.RaftMessage;
-import org.apache.kafka.raft.RaftMessageQueue;
 import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.raft.RaftMessage;
+import org.apache.kafka.raft.RaftMessageQueue;
 
 /** Polls a Raft client at the times at which its thread would wake up. */
 final class RaftPolling implements RaftMessageQueue {

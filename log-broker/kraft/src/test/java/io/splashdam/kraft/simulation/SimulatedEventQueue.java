@@ -1,8 +1,5 @@
 package io.splashdam.kraft.simulation;
 
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.LogContext;
-import org.apache.kafka.queue.EventQueue;
 import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,6 +9,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.queue.EventQueue;
 
 /** Runs the events of Kafka's controller as steps of its process. See {@link DeterministicClasses}. */
 public final class SimulatedEventQueue implements EventQueue {

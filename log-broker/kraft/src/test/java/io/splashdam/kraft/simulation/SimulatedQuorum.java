@@ -4,9 +4,22 @@ import static io.splashdam.kraft.controller.Controllers.context;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.simulation.cluster.Controllers;
+import io.splashdam.broker.simulation.cluster.Network;
+import io.splashdam.broker.simulation.cluster.SimulatedProcess;
+import io.splashdam.broker.simulation.cluster.Timeline;
 import io.splashdam.kraft.formation.FirstVoters;
 import io.splashdam.kraft.formation.NodeIdentity;
-import io.splashdam.broker.log.TopicIdPartition;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -19,19 +32,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.raft.LeaderAndEpoch;
-import io.splashdam.broker.simulation.cluster.Controllers;
-import io.splashdam.broker.simulation.cluster.Network;
-import io.splashdam.broker.simulation.cluster.SimulatedProcess;
-import io.splashdam.broker.simulation.cluster.Timeline;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Runs three of Kafka's controllers as the control plane of a simulated cluster. Loaded by {@link DeterministicClasses}. */
 public final class SimulatedQuorum implements Controllers {

@@ -1,11 +1,11 @@
 package io.splashdam.kraft.simulation;
 
-import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.raft.ExpirationService;
 import io.splashdam.broker.simulation.cluster.SimulatedProcess;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.raft.ExpirationService;
 
 /** Gives Kafka's classes the clock and the timers of a simulated process. */
 record SimulatedTime(SimulatedProcess process) implements Time, ExpirationService {

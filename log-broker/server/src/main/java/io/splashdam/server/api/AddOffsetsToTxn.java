@@ -5,11 +5,11 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /**
  * AddOffsetsToTxn (key 25), versions 0 to 4: adds the offsets of a consumer group to a producer's transaction.

@@ -1,8 +1,8 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.Permissions;
-import io.splashdam.broker.ControlPlane;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;

@@ -1,11 +1,11 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ClusterImage;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.protocol.ApiMessage;
 import io.splashdam.server.wire.ApiVersionsResponse;
 import io.splashdam.server.wire.SupportedApis;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * ApiVersions (key 18), versions 0 to 5: returns the supported APIs and features. {@link ApiVersionsResponse} describes

@@ -7,15 +7,15 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.group.ConsumerGroupDescription;
 import io.splashdam.broker.coordinator.group.ConsumerGroupDescription.DescribedMember;
+import java.util.ArrayList;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /**
  * ConsumerGroupDescribe (key 69), versions 0 and 1: describes groups that use the consumer protocol (KIP-848), with

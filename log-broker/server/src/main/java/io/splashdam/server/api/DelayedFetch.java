@@ -1,9 +1,9 @@
 package io.splashdam.server.api;
 
-import io.splashdam.server.net.Connection;
-import io.splashdam.server.net.PendingResponse;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.ProgressListener;
+import io.splashdam.server.net.Connection;
+import io.splashdam.server.net.PendingResponse;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;

@@ -6,14 +6,14 @@ import io.splashdam.broker.cluster.security.AclFilter;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.SecurityChanges;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
 import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsMatchingAcl;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.Collections;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
  * DeleteAcls (key 31), versions 1 to 3: deletes the ACLs that match filters, all at the same moment (KIP-140).

@@ -2,13 +2,13 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
  * DeleteGroups (key 42), versions 0 to 3: deletes empty groups of both protocols with their offsets.

@@ -5,15 +5,15 @@ import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclFilter;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.controller.Controller.Outcome;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeAclsResponseData.AclDescription;
 import org.apache.kafka.common.message.DescribeAclsResponseData.DescribeAclsResource;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
 
 /**
  * DescribeAcls (key 29), versions 1 to 3: returns the ACLs that match a filter (KIP-140).

@@ -9,6 +9,8 @@ import io.splashdam.broker.config.ConfigDescription.Synonym;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.controller.Controller.Outcome;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
@@ -16,8 +18,6 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
  * DescribeConfigs (key 32), versions 1 to 4: returns the configs of topics, groups and this broker, the levels of its

@@ -5,13 +5,13 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.group.GroupDescription;
 import io.splashdam.broker.coordinator.group.GroupDescription.DescribedMember;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
  * DescribeGroups (key 15), versions 0 to 6: returns the state, members and assignments of groups.

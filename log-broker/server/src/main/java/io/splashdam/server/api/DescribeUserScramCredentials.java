@@ -5,14 +5,14 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ScramCredential;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.controller.Controller.Outcome;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.DescribeUserScramCredentialsResult;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**

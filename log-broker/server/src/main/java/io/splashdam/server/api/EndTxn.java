@@ -3,10 +3,10 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.concurrent.CompletionStage;
 
 /**
  * EndTxn (key 26), versions 0 to 5: commits or aborts a transaction. The response is sent when the decision has been

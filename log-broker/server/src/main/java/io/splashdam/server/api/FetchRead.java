@@ -2,12 +2,12 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
-import io.splashdam.server.net.Payload;
 import io.splashdam.broker.partition.FetchCheck;
 import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.replication.FollowerFetch;
+import io.splashdam.server.net.Payload;
 import io.splashdam.server.wire.DecodedRequest;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.FetchResponse;

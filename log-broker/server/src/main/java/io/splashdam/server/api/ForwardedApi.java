@@ -3,8 +3,13 @@ package io.splashdam.server.api;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.controller.Controller.Outcome;
-import io.splashdam.server.forward.ControllerClient;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.server.forward.ControllerClient;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -21,11 +26,6 @@ import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.message.UnregisterControllerResponseData;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**

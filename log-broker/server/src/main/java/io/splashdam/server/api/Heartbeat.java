@@ -3,10 +3,10 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Heartbeat (key 12), versions 0 to 4: keeps a member in its group. The response tells the member when the group

@@ -6,14 +6,14 @@ import io.splashdam.broker.coordinator.group.classic.JoinRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse.JoinedMember;
 import io.splashdam.broker.coordinator.group.classic.MemberProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**

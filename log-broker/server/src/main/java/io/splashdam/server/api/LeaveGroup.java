@@ -6,14 +6,14 @@ import io.splashdam.broker.coordinator.group.classic.LeaveRequest;
 import io.splashdam.broker.coordinator.group.classic.LeaveRequest.LeavingMember;
 import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
 import io.splashdam.broker.coordinator.group.classic.LeaveResponse.LeftMember;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,12 +4,12 @@ import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.coordinator.group.ListGroupsResponse;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /**
  * ListGroups (key 16), versions 0 to 5: returns all groups.

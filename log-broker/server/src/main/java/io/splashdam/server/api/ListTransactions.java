@@ -9,13 +9,13 @@ import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.ListedTransactions;
 import io.splashdam.broker.coordinator.transaction.Transaction;
 import io.splashdam.broker.coordinator.transaction.TransactionState;
-import org.apache.kafka.common.message.ListTransactionsRequestData;
-import org.apache.kafka.common.message.ListTransactionsResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**

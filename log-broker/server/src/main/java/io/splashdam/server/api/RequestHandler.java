@@ -1,7 +1,7 @@
 package io.splashdam.server.api;
 
-import org.apache.kafka.common.protocol.ApiMessage;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
  * Handles the requests of one API. Called on the event loop of the client's connection. Any thread may complete the

@@ -1,12 +1,12 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.server.net.Connection;
 import io.splashdam.broker.observe.Counter;
 import io.splashdam.broker.observe.Histogram;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
 import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.splashdam.server.api;
 
-import io.splashdam.server.net.Connection;
 import io.splashdam.broker.observe.EventLine;
+import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

@@ -14,6 +14,11 @@ import io.splashdam.broker.coordinator.group.streams.Tasks;
 import io.splashdam.broker.coordinator.group.streams.Topology;
 import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Assignment;
@@ -26,11 +31,6 @@ import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TaskIds;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TaskOffset;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.TopicInfo;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**

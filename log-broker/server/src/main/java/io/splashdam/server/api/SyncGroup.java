@@ -5,13 +5,13 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest.MemberAssignment;
 import io.splashdam.broker.coordinator.group.classic.SyncResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
  * SyncGroup (key 14), versions 0 to 5: receives the assignments from the group's leader, and returns each member its

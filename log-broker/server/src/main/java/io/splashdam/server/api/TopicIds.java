@@ -1,7 +1,7 @@
 package io.splashdam.server.api;
 
-import org.apache.kafka.common.Uuid;
 import java.util.UUID;
+import org.apache.kafka.common.Uuid;
 
 /** Converts topic ids between {@link UUID} and Kafka's {@link Uuid}. */
 final class TopicIds {

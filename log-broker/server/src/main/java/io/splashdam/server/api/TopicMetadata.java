@@ -3,9 +3,9 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
+import java.util.List;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
-import java.util.List;
 
 /** Describes an existing topic and its partitions in a response to {@link Metadata}. */
 final class TopicMetadata {

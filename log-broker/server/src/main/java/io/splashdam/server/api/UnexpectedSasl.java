@@ -1,11 +1,11 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.concurrent.CompletionStage;
 
 /**
  * SaslHandshake (key 17) and SaslAuthenticate (key 36) on a connection that expects no login: its listener does not use SASL,

@@ -5,11 +5,11 @@ import static io.netty.handler.codec.http.HttpResponseStatus.OK;
 import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.splashdam.broker.access.HttpGuard;
-import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.BrokerStatus;
 import io.splashdam.broker.BrokerStatus.Phase;
 import io.splashdam.broker.Problem;
+import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.observe.Metrics;
 import java.net.InetAddress;
 import java.util.List;

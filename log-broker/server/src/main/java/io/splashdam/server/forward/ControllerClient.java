@@ -3,8 +3,6 @@ package io.splashdam.server.forward;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.server.outgoing.OutgoingRequest;
-import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.protocol.ApiMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +10,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes requests for the active controller and decodes its responses. Thread-safe. */

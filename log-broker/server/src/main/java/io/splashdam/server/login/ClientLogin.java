@@ -1,19 +1,19 @@
 package io.splashdam.server.login;
 
-import io.splashdam.server.outgoing.OutgoingRequest;
-import java.nio.ByteBuffer;
-import java.util.Objects;
 import io.splashdam.broker.config.NodeLogin;
+import io.splashdam.server.outgoing.OutgoingRequest;
 import io.splashdam.server.sasl.ClientExchange;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.net.ProtocolException;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**

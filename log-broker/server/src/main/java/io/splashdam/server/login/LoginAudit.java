@@ -1,10 +1,10 @@
 package io.splashdam.server.login;
 
 import io.splashdam.broker.access.AuditLog;
-import io.splashdam.server.net.Connection;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.server.net.Connection;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the logins of one listener, and writes the failed ones to the audit log. Thread-safe. */

@@ -1,8 +1,8 @@
 package io.splashdam.server.login;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.Authentication;
+import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.AuthenticationConfig;
 import io.splashdam.broker.config.BrokerConfig;
@@ -15,8 +15,8 @@ import io.splashdam.broker.config.OAuthConfig;
 import io.splashdam.broker.config.SaslConfig;
 import io.splashdam.broker.config.SecurityProtocol;
 import io.splashdam.broker.config.TlsConfig;
-import io.splashdam.server.net.FrameHandler;
 import io.splashdam.broker.observe.MetricPage;
+import io.splashdam.server.net.FrameHandler;
 import io.splashdam.server.sasl.BearerTokens;
 import io.splashdam.server.sasl.Exchange;
 import io.splashdam.server.sasl.PlainExchange;

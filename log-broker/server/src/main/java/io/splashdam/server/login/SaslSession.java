@@ -9,11 +9,6 @@ import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.Payload;
 import io.splashdam.server.net.PendingResponse;
 import io.splashdam.server.sasl.Exchange;
-import org.apache.kafka.common.message.SaslAuthenticateRequestData;
-import org.apache.kafka.common.message.SaslAuthenticateResponseData;
-import org.apache.kafka.common.message.SaslHandshakeRequestData;
-import org.apache.kafka.common.message.SaslHandshakeResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
 import io.splashdam.server.wire.DecodedRequest;
 import io.splashdam.server.wire.RequestDecoder;
 import io.splashdam.server.wire.RequestHeader;
@@ -25,6 +20,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package io.splashdam.server.outgoing;
 
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
-import java.nio.ByteBuffer;
 
 /**
  * Represents a request that this broker sends to another node. Frames have no length prefix here.

@@ -8,6 +8,14 @@ import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.log.segment.AbortedTransaction;
 import io.splashdam.broker.partition.IsolationLevel;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -25,14 +33,6 @@ import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** Converts the requests of the in-process client to Kafka's messages, in versions that name topics. Thread-safe. */
 final class ClientRequests implements BrokerRequests {

@@ -26,9 +26,6 @@ import io.splashdam.broker.local.BrokerRequests;
 import io.splashdam.server.login.ClientSecurity;
 import io.splashdam.server.login.NodeAuthentication;
 import io.splashdam.server.net.Buffers;
-import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -41,6 +38,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to other brokers at the addresses that the metadata has for them. Thread-safe. */

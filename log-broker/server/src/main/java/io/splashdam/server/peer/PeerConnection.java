@@ -14,9 +14,6 @@ import io.splashdam.server.login.ClientLogin;
 import io.splashdam.server.login.ClientSecurity;
 import io.splashdam.server.net.Buffers;
 import io.splashdam.server.outgoing.OutgoingRequest;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
 import io.splashdam.server.tls.TlsContexts;
 import io.splashdam.server.tls.TlsFailures;
 import java.net.InetSocketAddress;
@@ -30,6 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,11 @@ import io.splashdam.broker.cluster.TransactionVersion;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.routing.TransactionPeers.Markers;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
@@ -14,11 +19,6 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /** Converts the requests and results of the transaction protocol between brokers to and from Kafka's messages. */
 final class TransactionMessages {

@@ -1,10 +1,10 @@
 package io.splashdam.server.wire;
 
 import io.netty.buffer.ByteBuf;
-import org.apache.kafka.common.protocol.Readable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import org.apache.kafka.common.protocol.Readable;
 import org.jspecify.annotations.Nullable;
 
 /**

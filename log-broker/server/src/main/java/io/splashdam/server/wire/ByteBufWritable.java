@@ -2,10 +2,10 @@ package io.splashdam.server.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.splashdam.broker.cluster.ErrorCode;
-import org.apache.kafka.common.protocol.Writable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import org.apache.kafka.common.protocol.Writable;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the protocol's primitive types to a buffer. */

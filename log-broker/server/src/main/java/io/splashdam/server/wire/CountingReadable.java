@@ -1,7 +1,7 @@
 package io.splashdam.server.wire;
 
-import org.apache.kafka.common.protocol.Readable;
 import java.nio.ByteBuffer;
+import org.apache.kafka.common.protocol.Readable;
 
 /**
  * Limits the number of fields that the generated classes read from a request. A field of one byte can become an object in

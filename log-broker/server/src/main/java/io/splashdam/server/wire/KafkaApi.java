@@ -1,5 +1,6 @@
 package io.splashdam.server.wire;
 
+import java.util.Locale;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
@@ -60,7 +61,6 @@ import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**

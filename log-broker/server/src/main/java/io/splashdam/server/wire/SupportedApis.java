@@ -1,10 +1,10 @@
 package io.splashdam.server.wire;
 
-import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
-import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 
 /** Lists the APIs and versions that the broker supports and announces to clients. Immutable. */
 public final class SupportedApis {

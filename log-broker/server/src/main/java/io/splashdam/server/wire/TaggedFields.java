@@ -1,8 +1,8 @@
 package io.splashdam.server.wire;
 
+import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import java.util.Optional;
 
 /** Reads and writes tagged fields that are not part of Kafka's schemas (KIP-482). Stateless. */
 public final class TaggedFields {

@@ -73,7 +73,7 @@ class FetchSessionsTest {
     void sessionContainsAddedPartitionsUntilTheyAreForgotten() {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed + ", again with: mvn -pl log-broker/server -am verify"
-                + " -Dtest=FetchSessionsTest -Dsurefire.failIfNoSpecifiedTests=false -DargLine=-Dseed=" + seed);
+                + " -Dtest=FetchSessionsTest -DargLine=-Dseed=" + seed);
         Random random = new Random(seed);
         FetchSession session = open(0).session();
         Map<Integer, Long> model = new HashMap<>(Map.of(0, 0L));

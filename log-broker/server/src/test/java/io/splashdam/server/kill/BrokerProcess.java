@@ -1,7 +1,7 @@
 package io.splashdam.server.kill;
 
-import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,11 +1,10 @@
 package io.splashdam.server.unruly;
 
-import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,13 @@ final class LimitedBroker implements AutoCloseable {
      * @param limits arguments of {@code ulimit}, such as {@code -n 120}
      */
     static LimitedBroker start(Path directory, String limits, String... settings) throws Exception {
-        List<String> command = JavaCommand.of("-Xmx96m", "-XX:MaxDirectMemorySize=96m", "-XX:-MaxFDLimit", "-Dio.netty.leakDetection.level=disabled", LimitedBroker.class, directory.resolve("data"));
+        List<String> command = JavaCommand.of(
+                "-Xmx96m",
+                "-XX:MaxDirectMemorySize=96m",
+                "-XX:-MaxFDLimit",
+                "-Dio.netty.leakDetection.level=disabled",
+                LimitedBroker.class,
+                directory.resolve("data"));
         command.addAll(0, List.of("bash", "-c", "ulimit " + limits + "; exec \"$@\"", "bash"));
         command.addAll(List.of(settings));
         Path output = directory.resolve("output");

@@ -21,7 +21,11 @@ import org.junit.jupiter.api.Test;
 class PackagedJarIT {
     @Test
     void nothingRefersToTheClientsOfTheApplication() throws Exception {
-        Path path = Path.of(KafkaApi.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path path = Path.of(KafkaApi.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         try (JarFile jar = new JarFile(path.toFile())) {
             assertThat(jar.size()).isGreaterThan(1_000);
             for (JarEntry entry : Collections.list(jar.entries())) {

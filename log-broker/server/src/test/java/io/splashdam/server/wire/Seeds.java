@@ -21,7 +21,7 @@ final class Seeds {
                 throw new AssertionError(
                         "seed " + seed + "; repeat: mvn -pl log-broker/server -am verify -Dtest="
                                 + caller.substring(caller.lastIndexOf('.') + 1)
-                                + " -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed,
+                                + " -Dseed=" + seed,
                         failed);
             }
         }

@@ -14,7 +14,9 @@ import org.openjdk.jmh.annotations.Param;
 /** Allocates and releases a direct buffer on a thread of Netty's kind, as an event loop does. */
 @Fork(
         value = 2,
-        jvmArgsAppend = {"-Djmh.executor=CUSTOM", "-Djmh.executor.class=io.splashdam.server.net.BuffersBenchmark$NettyThreads"
+        jvmArgsAppend = {
+            "-Djmh.executor=CUSTOM",
+            "-Djmh.executor.class=io.splashdam.server.net.BuffersBenchmark$NettyThreads"
         })
 public class BuffersBenchmark extends SteadyState {
     private final ByteBufAllocator adaptive = new AdaptiveByteBufAllocator();

@@ -1,9 +1,9 @@
 package io.splashdam.perf.compare.report;
 
-import io.splashdam.shell.Table;
 import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
+import io.splashdam.shell.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

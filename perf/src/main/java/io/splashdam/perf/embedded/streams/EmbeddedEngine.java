@@ -1,7 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.topology.TopicAccess;
@@ -10,6 +9,7 @@ import io.splashdam.perf.workload.Job;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalReader;
-import io.splashdam.perf.workload.Inputs;
-import io.splashdam.perf.workload.LastCounts;
-import io.splashdam.perf.workload.Workload;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.perf.workload.Inputs;
+import io.splashdam.perf.workload.LastCounts;
+import io.splashdam.perf.workload.Workload;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

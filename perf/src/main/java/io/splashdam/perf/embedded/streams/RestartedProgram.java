@@ -1,8 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.workload.Inputs;
@@ -10,6 +8,8 @@ import io.splashdam.perf.workload.Workload;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.broker.local.LocalReader;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.measure.Meter;
 import io.splashdam.perf.measure.Pace;
 import io.splashdam.perf.measure.ProcessFigures;
-import io.splashdam.broker.record.BatchView;
-import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.ByteBuffer;

@@ -1,7 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.measure.Pace;
@@ -11,6 +10,7 @@ import io.splashdam.perf.workload.Workload;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

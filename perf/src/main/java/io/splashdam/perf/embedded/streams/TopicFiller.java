@@ -1,11 +1,11 @@
 package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.ring.AppendCallback;
+import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;

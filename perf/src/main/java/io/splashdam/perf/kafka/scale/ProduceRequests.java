@@ -1,7 +1,7 @@
 package io.splashdam.perf.kafka.scale;
 
-import io.splashdam.perf.load.RecordValues;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.perf.load.RecordValues;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;

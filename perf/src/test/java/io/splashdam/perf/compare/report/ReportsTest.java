@@ -3,13 +3,13 @@ package io.splashdam.perf.compare.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.shell.Json;
 import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Machine;
 import io.splashdam.perf.compare.Metric;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
 import io.splashdam.perf.compare.Result.Setup;
+import io.splashdam.shell.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

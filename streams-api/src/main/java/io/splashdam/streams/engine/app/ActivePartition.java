@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.errors.StateStoreMigratedException;
 import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import java.util.function.Function;

@@ -1,11 +1,6 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.FollowedStores;
-import io.splashdam.streams.engine.runtime.GlobalStores;
-import io.splashdam.streams.engine.runtime.StateDirectory;
-import io.splashdam.streams.engine.runtime.StoreOpener;
-import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
@@ -13,6 +8,11 @@ import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.engine.runtime.FollowedStores;
+import io.splashdam.streams.engine.runtime.GlobalStores;
+import io.splashdam.streams.engine.runtime.StateDirectory;
+import io.splashdam.streams.engine.runtime.StoreOpener;
+import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.TaskId;

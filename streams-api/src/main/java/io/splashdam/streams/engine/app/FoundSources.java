@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.GroupSettings;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.GroupSettings;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.ChangelogSettings;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -9,8 +11,6 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.AppConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

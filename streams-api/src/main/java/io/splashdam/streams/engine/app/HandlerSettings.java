@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.dsl.ConfiguredExtractor;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.dsl.ConfiguredExtractor;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;

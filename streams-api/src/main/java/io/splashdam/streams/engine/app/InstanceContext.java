@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.kafka.MetricsRegistry;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ClientIds;
-import io.splashdam.streams.AppConfig;
 import java.time.InstantSource;
 
 /**

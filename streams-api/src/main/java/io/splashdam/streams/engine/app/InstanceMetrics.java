@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.metrics.MetricGroup;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.engine.metrics.MetricGroup;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 

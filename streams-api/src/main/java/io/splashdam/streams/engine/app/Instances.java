@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.KeyQueryMetadata;
+import io.splashdam.streams.StreamsMetadata;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.HostTasks;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.KeyQueryMetadata;
-import io.splashdam.streams.StreamsMetadata;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.state.HostInfo;
 import java.util.Collection;

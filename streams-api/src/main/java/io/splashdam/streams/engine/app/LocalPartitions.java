@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.StoreViews;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.TaskId;

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.GroupLayout;
@@ -15,8 +17,6 @@ import io.splashdam.streams.engine.runtime.SubTopologyTopics;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.KeyRange;
+import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.KeyRanges;
 import io.splashdam.streams.engine.stores.KeyValuePages;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.state.KeyRange;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
-import io.splashdam.streams.StreamsConfig;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.runtime.FlushSchedule;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.StreamThread;
-import io.splashdam.state.StateException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;

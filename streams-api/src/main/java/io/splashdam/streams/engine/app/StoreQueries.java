@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.StoreQueryParameters;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.StoreQueryParameters;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.InvalidStateStorePartitionException;
 import io.splashdam.streams.errors.StreamsRebalancingException;

@@ -2,15 +2,15 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.config.NearestKey;
 import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StoreKind;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.topology.OffsetReset;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StoreKind;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;

@@ -1,12 +1,6 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.StateDirectory;
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.stores.ConfigSetters;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.state.DamagedStateException;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreFormat;
@@ -14,6 +8,12 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StateDirectory;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.stores.ConfigSetters;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;

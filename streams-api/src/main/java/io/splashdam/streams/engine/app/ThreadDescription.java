@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.metrics.ClientIds;
 import io.splashdam.streams.TaskMetadata;
 import io.splashdam.streams.ThreadMetadata;
+import io.splashdam.streams.engine.metrics.ClientIds;
 import java.util.Set;
 
 /** Implements {@link ThreadMetadata}. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -7,7 +8,6 @@ import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.AppConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.WindowEntries;
 import io.splashdam.streams.engine.stores.WindowedViews;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.util.function.Function;

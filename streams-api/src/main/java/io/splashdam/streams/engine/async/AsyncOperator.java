@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.async;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.DerivedRecordNumbers;
@@ -10,7 +11,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
 import io.splashdam.streams.errors.AsyncFailure;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.delay;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Punctuations;
@@ -7,9 +10,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoredRow;
 import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StateCursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
 import io.splashdam.streams.kstream.ForeachAction;

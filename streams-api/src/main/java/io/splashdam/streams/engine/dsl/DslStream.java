@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.dsl;
 import static io.splashdam.streams.engine.dsl.Arguments.UNNAMED;
 import static io.splashdam.streams.engine.dsl.Arguments.given;
 
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.async.AsyncOperator;
 import io.splashdam.streams.engine.operator.Filter;
 import io.splashdam.streams.engine.operator.FlatMap;
@@ -19,7 +20,6 @@ import io.splashdam.streams.engine.topology.ConnectorRef;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
-import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyJoin;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignTableJoin;
@@ -15,8 +17,6 @@ import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;

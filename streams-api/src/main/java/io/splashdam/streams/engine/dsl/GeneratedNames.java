@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.TopologyGraph;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.TopologyGraph;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.operator.DropNullKeys;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.PassThrough;
@@ -21,9 +24,6 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.TopologyBuilder;
 import io.splashdam.streams.engine.topology.TopologyNode;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Held;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.DslStoreFormat;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;

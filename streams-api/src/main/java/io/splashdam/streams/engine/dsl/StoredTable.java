@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.operator.table.AggregateStore;
-import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.kstream.Materialized;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;

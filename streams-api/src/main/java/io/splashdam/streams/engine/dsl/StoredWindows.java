@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.operator.window.WindowedChanges;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Windowed;

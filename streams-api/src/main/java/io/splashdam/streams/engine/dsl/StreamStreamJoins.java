@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.DslStoreFormat;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.join.JoinBuffer;
@@ -10,11 +15,6 @@ import io.splashdam.streams.engine.topology.EditableGraph;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.StoreType;
-import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.DslStoreFormat;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
@@ -8,7 +9,6 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.operator.table.ValueTransform;
-import io.splashdam.state.StoreShape;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;

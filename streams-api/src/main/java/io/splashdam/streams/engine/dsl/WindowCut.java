@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.window.SessionAggregate;
@@ -8,9 +11,6 @@ import io.splashdam.streams.engine.operator.window.WindowAggregate;
 import io.splashdam.streams.engine.operator.window.WindowedChanges;
 import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.TimeWindows;

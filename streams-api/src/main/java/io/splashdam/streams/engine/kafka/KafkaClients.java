@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.metrics.ClientIds;
 import io.splashdam.streams.ClientInstanceIds;
 import io.splashdam.streams.KafkaClientSupplier;
+import io.splashdam.streams.engine.metrics.ClientIds;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.engine.runtime.Election;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupMember;
@@ -10,8 +12,6 @@ import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.RecordSource;
-import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.GroupProtocol;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.time.InstantSource;

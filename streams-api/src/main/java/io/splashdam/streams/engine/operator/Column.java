@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.engine.serde.Codec;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
-import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.serde.Codec;
 
 /**
  * The serialized keys of the records that an operator is likely to receive next: the rows of a batch from {@code from}

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.stores.SharedStore;
 import java.io.File;
 import java.util.Map;
 import java.util.function.Supplier;

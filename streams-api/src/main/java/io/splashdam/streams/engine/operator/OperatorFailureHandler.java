@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.state.StateException;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.time.CombinedWatermark;
 import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.engine.time.CombinedWatermark;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

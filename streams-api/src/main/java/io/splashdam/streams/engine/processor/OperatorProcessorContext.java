@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.processor;
 
+import io.splashdam.state.Expiry;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Origin;
@@ -13,9 +16,6 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.DirectStore;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.StoreViews;
-import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.Cancellable;
 import io.splashdam.streams.processor.PunctuationType;

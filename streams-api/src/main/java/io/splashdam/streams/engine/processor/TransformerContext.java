@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.processor;
 
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.ValueTransform;
-import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.ValueTransformerWithKey;
 import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StateStores;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import java.time.Duration;
 import java.util.Objects;

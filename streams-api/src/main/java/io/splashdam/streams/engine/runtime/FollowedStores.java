@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.task.TaskPosition;
 import io.splashdam.state.InputPosition;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.task.TaskPosition;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.HashMap;

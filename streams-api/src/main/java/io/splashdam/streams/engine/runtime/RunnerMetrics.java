@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.TaskMetrics;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StateStores;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;

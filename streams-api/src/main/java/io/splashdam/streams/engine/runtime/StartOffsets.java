@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StateStores;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

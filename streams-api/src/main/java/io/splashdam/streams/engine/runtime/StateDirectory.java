@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.streams.processor.TaskId;
 import java.io.IOException;
 import java.io.UncheckedIOException;

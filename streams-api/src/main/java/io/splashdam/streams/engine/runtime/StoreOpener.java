@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.state.DamagedStateException;
+import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
-import io.splashdam.state.DamagedStateException;
-import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.LocalPartition;
@@ -11,7 +12,6 @@ import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StateStores;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

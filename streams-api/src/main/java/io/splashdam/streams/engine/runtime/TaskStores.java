@@ -1,16 +1,16 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.stores.own.StoreEnvironment;
-import io.splashdam.streams.engine.stores.own.TaskBackends;
-import io.splashdam.streams.engine.task.DefaultSerdes;
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.stores.own.StoreEnvironment;
+import io.splashdam.streams.engine.stores.own.TaskBackends;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;
 import java.util.Map;

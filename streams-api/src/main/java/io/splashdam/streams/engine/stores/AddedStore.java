@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.state.StoreBuilder;
 import java.util.Map;
 import java.util.Objects;

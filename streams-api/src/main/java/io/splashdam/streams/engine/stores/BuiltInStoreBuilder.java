@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.stores.typed.StoreEntries;
 import io.splashdam.streams.engine.stores.typed.TypedKeyValueStore;
 import io.splashdam.streams.engine.stores.typed.TypedSessionStore;
 import io.splashdam.streams.engine.stores.typed.TypedVersionedStore;
 import io.splashdam.streams.engine.stores.typed.TypedWindowStore;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.processor.ConnectedStoreProvider;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueStore;

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.state.InputPosition;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateBackend;
@@ -13,6 +11,8 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.util.Arrays;

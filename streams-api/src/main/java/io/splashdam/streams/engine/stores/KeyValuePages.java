@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StorePage;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.state.KeyValueIterator;
 import java.util.ArrayDeque;
 import java.util.Deque;

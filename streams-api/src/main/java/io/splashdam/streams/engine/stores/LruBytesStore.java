@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.stores.typed.CopiedEntries;
-import io.splashdam.streams.engine.stores.typed.EvictingStore;
 import io.splashdam.state.KeyRange;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.engine.stores.typed.CopiedEntries;
+import io.splashdam.streams.engine.stores.typed.EvictingStore;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
 import io.splashdam.streams.state.KeyValueBytesStoreSupplier;

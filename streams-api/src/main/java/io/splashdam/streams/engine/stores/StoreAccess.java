@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.HeadersCodec;
-import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.HeadersCodec;
+import io.splashdam.streams.engine.serde.SerdeMismatch;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.streams.processor.StateStore;
 import java.util.Objects;
 import org.apache.kafka.common.IsolationLevel;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.state.BuiltInDslStoreSuppliers;
 import io.splashdam.streams.state.DslStoreSuppliers;
 import io.splashdam.streams.state.HeadersBytesStoreSupplier;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
-import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
+import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.state.KeyValueIterator;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StorePage;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;
 import io.splashdam.streams.kstream.internals.TimeWindow;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.AggregationWithHeaders;

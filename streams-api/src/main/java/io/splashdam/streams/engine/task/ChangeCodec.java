@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
 import java.util.Objects;
 
 /**

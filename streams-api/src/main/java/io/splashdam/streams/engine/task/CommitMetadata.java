@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.TaskProgress;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoredHeaders;
+import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -9,11 +14,6 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WatermarkSource;
 import io.splashdam.streams.engine.serde.HeadersCodec;
 import io.splashdam.streams.engine.time.CombinedWatermark;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StateStores;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.StoredHeaders;
-import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.ByteBuffer;

@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateStores;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -24,10 +28,6 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StateStores;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;

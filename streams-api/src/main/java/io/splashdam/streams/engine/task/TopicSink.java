@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.Operator;
@@ -8,7 +9,6 @@ import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.state.ByteSink;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;

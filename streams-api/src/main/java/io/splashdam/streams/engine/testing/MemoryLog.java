@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.testing;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.RecordSource;
-import io.splashdam.state.changelog.ChangelogReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.testing;
 
-import io.splashdam.streams.engine.stores.typed.ChangelogContext;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.stores.typed.ChangelogContext;
 import io.splashdam.streams.processor.CommitCallback;
 import io.splashdam.streams.processor.StateRestoreCallback;
 import io.splashdam.streams.processor.StateStore;

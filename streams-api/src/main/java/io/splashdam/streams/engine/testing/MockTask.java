@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.testing;
 
-import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
 import io.splashdam.streams.processor.TaskId;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.testing;
 
-import io.splashdam.streams.engine.runtime.StoreOpener;
-import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.streams.engine.runtime.StoreOpener;
+import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.streams.processor.TaskId;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,9 +3,9 @@ package io.splashdam.streams.engine.async;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.errors.AsyncFailure;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.ExceptionHandlers;

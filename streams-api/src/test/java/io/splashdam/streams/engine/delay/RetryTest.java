@@ -3,11 +3,11 @@ package io.splashdam.streams.engine.delay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TestOutputTopic;
 import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.DefaultProductionExceptionHandler;
 import io.splashdam.streams.errors.ExceptionHandlers;

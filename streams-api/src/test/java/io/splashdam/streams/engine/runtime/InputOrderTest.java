@@ -3,12 +3,12 @@ package io.splashdam.streams.engine.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.StreamsBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code TakeoverTest} shows that Kafka Streams reads and writes this format. */
+/** {@code TakeoverIT} shows that Kafka Streams reads and writes this format. */
 class CommitMetadataTest {
     @Test
     void readsWhatItWrites() {

@@ -2,10 +2,10 @@ package io.splashdam.streams.engine.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TestInputTopic;
 import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;

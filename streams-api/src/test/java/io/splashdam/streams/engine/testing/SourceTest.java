@@ -2,10 +2,10 @@ package io.splashdam.streams.engine.testing;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.TopologyTestDriver;
+import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.processor.TimestampExtractor;

@@ -3,10 +3,9 @@ package io.splashdam.tests.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.app.Main;
+import io.splashdam.broker.process.JavaCommand;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

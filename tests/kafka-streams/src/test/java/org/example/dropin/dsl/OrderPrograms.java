@@ -32,7 +32,7 @@ final class OrderPrograms {
         }
         programs.put("duplicates that wait in an outer join", OrderPrograms::waitingDuplicates);
 
-        // RandomBacklogTest does not compare the results of these two, because tasks interleave on a broker.
+        // RandomBacklogIT does not compare the results of these two, because tasks interleave on a broker.
         programs.put("groups of an aggregation without a cache", OrderPrograms::subtractedInitialValue);
         programs.put("filter of sessions without a cache", OrderPrograms::filteredSessions);
     }

@@ -3,9 +3,9 @@ package org.example.dropin.random;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.embedded.Embedded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -27,7 +27,7 @@ class ClassicProtocolAgainstKafkaTest {
                 throw new AssertionError(
                         "Seed " + seed
                                 + "; alone: mvn -pl log-broker/core -am test -Dtest=ClassicProtocolAgainstKafkaTest "
-                                + "-Dsurefire.failIfNoSpecifiedTests=false -DargLine='-Dseed=" + seed
+                                + " -DargLine='-Dseed=" + seed
                                 + " -Dseeds=1'; the last of " + script.size() + " steps:\n  "
                                 + String.join("\n  ", script.subList(Math.max(0, script.size() - 25), script.size())),
                         e);

@@ -23,7 +23,7 @@ class ConsumerSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "Seed " + seed + "; alone: mvn -pl log-broker/core -am test -Dtest=ConsumerSimulationTest "
-                                + "-Dsurefire.failIfNoSpecifiedTests=false -DargLine='-Dseed=" + seed + " -Dseeds=1'",
+                                + " -DargLine='-Dseed=" + seed + " -Dseeds=1'",
                         e);
             }
             converged += simulation.converged;

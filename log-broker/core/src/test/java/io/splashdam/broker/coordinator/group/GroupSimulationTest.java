@@ -26,7 +26,7 @@ class GroupSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "Seed " + seed + "; alone: mvn -pl log-broker/core -am test -Dtest=GroupSimulationTest "
-                                + "-Dsurefire.failIfNoSpecifiedTests=false -DargLine='-Dseed=" + seed + " -Dseeds=1'",
+                                + " -DargLine='-Dseed=" + seed + " -Dseeds=1'",
                         e);
             }
             stable += simulation.stable;

@@ -46,7 +46,7 @@ class StreamsSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "Seed " + seed + "; alone: mvn -pl log-broker/core -am test -Dtest=StreamsSimulationTest "
-                                + "-Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed + " -Dseeds=1",
+                                + " -Dseed=" + seed + " -Dseeds=1",
                         e);
             }
         }

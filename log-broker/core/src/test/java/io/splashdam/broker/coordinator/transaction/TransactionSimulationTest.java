@@ -17,7 +17,7 @@ class TransactionSimulationTest {
                 throw new AssertionError(
                         "seed " + seed
                                 + "; again: mvn -pl log-broker/core -am verify -Dtest=TransactionSimulationTest"
-                                + " -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed,
+                                + " -Dseed=" + seed,
                         e);
             }
         }

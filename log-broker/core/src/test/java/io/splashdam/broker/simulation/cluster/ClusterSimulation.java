@@ -57,7 +57,7 @@ public final class ClusterSimulation {
                     "Seed " + seed + " failed at " + time.nowMs() + " ms: " + e.getMessage() + "\nRepeat with: mvn -pl "
                             + module
                             + " -am verify -Dfast -Psoak -Dtest=" + test.getSimpleName()
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed=" + seed
+                            + " -Dsimulation.seed=" + seed
                             + " -Dsimulation.seeds=1 -Dsimulation.trace",
                     e);
         }

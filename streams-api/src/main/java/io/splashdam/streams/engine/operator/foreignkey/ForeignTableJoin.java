@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -7,7 +8,6 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
 
 /**
  * Sends each change of the right table to the partitions of all left rows that refer to the changed row. Owned by the

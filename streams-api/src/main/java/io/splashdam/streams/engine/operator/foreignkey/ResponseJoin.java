@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -9,7 +10,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateException;
+import io.splashdam.streams.engine.serde.CodecSerde;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.CodecSerde;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.engine.operator.OperatorContext;
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.serde.Codec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -10,9 +13,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.BufferedChange;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StateCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.WindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
@@ -9,8 +11,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.WindowStore;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.WindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -8,10 +12,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.SlotList;
-import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.JoinWindows;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.operator.Origin;
-import io.splashdam.streams.engine.operator.StoredRow;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateException;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.StoredRow;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

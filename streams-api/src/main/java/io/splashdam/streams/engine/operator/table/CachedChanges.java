@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskThread;
-import io.splashdam.state.KeyValueStore;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

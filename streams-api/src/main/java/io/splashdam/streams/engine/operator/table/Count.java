@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -7,8 +9,6 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.StandardCodecs;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
 
 /**
  * Counts the records of each key. Neither keys nor values are deserialized.

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
-import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

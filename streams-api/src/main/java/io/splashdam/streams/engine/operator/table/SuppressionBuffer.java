@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.engine.operator.OperatorContext;
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyValueStore;
 import io.splashdam.state.StateCursor;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.serde.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;

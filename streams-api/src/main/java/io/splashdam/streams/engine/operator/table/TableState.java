@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.Expiry;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -9,11 +14,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoreExpiry;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.VersionedStore;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

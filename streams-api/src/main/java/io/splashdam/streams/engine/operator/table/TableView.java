@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.Expiry;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -8,10 +12,6 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.SharedStore;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StoreShape;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.state.WindowCursor;
 import io.splashdam.state.WindowStore;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.kstream.TimeWindows;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.state.SessionStore;
+import io.splashdam.state.SlotList;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
@@ -10,8 +12,6 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.state.SessionStore;
-import io.splashdam.state.SlotList;
 import io.splashdam.streams.kstream.SessionWindows;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.SlotList;
+import io.splashdam.state.WindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
@@ -11,9 +14,6 @@ import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.SlotList;
-import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.SlidingWindows;
 import java.util.ArrayList;
 import java.util.HashSet;

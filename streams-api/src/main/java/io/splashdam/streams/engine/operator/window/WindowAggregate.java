@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.WindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -13,8 +15,6 @@ import io.splashdam.streams.engine.operator.table.Count;
 import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windows;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.state.WindowStore;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
@@ -7,7 +8,6 @@ import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.state.WindowStore;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.UnlimitedWindows;
 import io.splashdam.streams.kstream.Window;

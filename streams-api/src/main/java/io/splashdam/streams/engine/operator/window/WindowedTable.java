@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -13,9 +16,6 @@ import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.time.Emit;
-import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.StoreShape;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.KeyValueStore;

@@ -1,15 +1,15 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.streams.engine.stores.StoreTypes;
-import io.splashdam.streams.engine.stores.typed.EvictingStore;
-import io.splashdam.streams.engine.stores.typed.StoredValues;
-import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateCursor;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.engine.stores.StoreTypes;
+import io.splashdam.streams.engine.stores.typed.EvictingStore;
+import io.splashdam.streams.engine.stores.typed.StoredValues;
+import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.StateStore;

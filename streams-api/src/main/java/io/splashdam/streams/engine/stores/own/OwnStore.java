@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.streams.engine.stores.DirectStore;
-import io.splashdam.streams.engine.stores.StoreTypes;
-import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.state.ExternalStore;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateCursor;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.VersionChanges;
+import io.splashdam.streams.engine.stores.DirectStore;
+import io.splashdam.streams.engine.stores.StoreTypes;
+import io.splashdam.streams.engine.stores.typed.TypedStore;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.query.PositionBound;

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.streams.engine.stores.DirectStore;
-import io.splashdam.streams.engine.stores.typed.ChangelogContext;
-import io.splashdam.streams.engine.stores.typed.StoredValues;
-import io.splashdam.streams.engine.stores.typed.TimestampedRestoreCallback;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.stores.DirectStore;
+import io.splashdam.streams.engine.stores.typed.ChangelogContext;
+import io.splashdam.streams.engine.stores.typed.StoredValues;
+import io.splashdam.streams.engine.stores.typed.TimestampedRestoreCallback;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.BatchingStateRestoreCallback;
 import io.splashdam.streams.processor.CommitCallback;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
-import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
+import io.splashdam.streams.engine.stores.typed.CopiedEntries;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.SessionStore;

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.stores.own;
 
-import io.splashdam.streams.engine.stores.StoreSettings;
-import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.state.MixedBackend;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.streams.engine.stores.StoreSettings;
+import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.state.BuiltInDslStoreSuppliers;

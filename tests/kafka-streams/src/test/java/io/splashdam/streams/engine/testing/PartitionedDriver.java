@@ -1,6 +1,11 @@
 package io.splashdam.streams.engine.testing;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateBackend;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.memory.MemoryBackend;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -12,11 +17,6 @@ import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.state.StateBackend;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.state.memory.MemoryBackend;
-import io.splashdam.streams.Topology;
-import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;

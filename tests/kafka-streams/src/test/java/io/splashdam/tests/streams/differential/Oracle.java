@@ -2,8 +2,8 @@ package io.splashdam.tests.streams.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.runtime.Exchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -25,7 +24,10 @@ final class Program implements AutoCloseable {
      * precede the main class.
      */
     Program(List<Path> classPath, Path directory, String mainClass, String... arguments) throws IOException {
-        List<String> command = JavaCommand.withClassPath(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)), "-Djava.io.tmpdir=" + Files.createDirectories(directory), mainClass);
+        List<String> command = JavaCommand.withClassPath(
+                classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                "-Djava.io.tmpdir=" + Files.createDirectories(directory),
+                mainClass);
         command.addAll(List.of(arguments));
         log = directory.resolve("log");
         process = new ProcessBuilder(command)

@@ -4,7 +4,6 @@ import io.splashdam.broker.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
@@ -26,8 +25,9 @@ final class ForeignService implements AutoCloseable {
      * @param name of the directory in {@code tests/programs}
      */
     static ForeignService start(String name, Path output, String mainClass, Object... arguments) throws IOException {
-        Path jars =
-                Path.of("..", "programs", name, "target", "lib").toAbsolutePath().normalize();
+        Path jars = Path.of("..", "programs", name, "target", "lib")
+                .toAbsolutePath()
+                .normalize();
         Assumptions.assumeTrue(Files.isDirectory(jars), "skipped: no jars in " + jars + "; -Psoak -am fetches them");
         List<String> command = JavaCommand.withClassPath(jars + "/*", "-Dlog4j2.level=INFO");
         command.addAll(ForeignProgram.command(mainClass, arguments));

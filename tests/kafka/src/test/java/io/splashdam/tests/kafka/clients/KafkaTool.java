@@ -4,7 +4,6 @@ import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.tests.kafka.clients.ForeignProgram.Outcome;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Runs Kafka's command-line tools in a JVM of their own, as Kafka's scripts do. */

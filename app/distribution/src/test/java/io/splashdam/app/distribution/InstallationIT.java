@@ -1,0 +1,100 @@
+package io.splashdam.app.distribution;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts the installation that {@code mvn package} has made, as a user does who has unpacked the archive. */
+@Timeout(120)
+class InstallationIT {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void hasTheFilesThatKafkaUsersExpect() {
+        assertThat(Installation.ROOT.resolve("bin/splashdam")).isExecutable();
+        assertThat(Installation.ROOT.resolve("config/server.properties")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("LICENSE")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("README.md")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("docs/configuration.md")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("docs/install.md")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("docs/performance/report.html")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("systemd/splashdam.service")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("container/healthcheck")).isExecutable();
+    }
+
+    @Test
+    void demoRunsWithoutMaven() throws Exception {
+        Process demo = start("demo");
+        String out = new String(demo.getInputStream().readAllBytes(), UTF_8);
+        assertThat(demo.waitFor()).as(out).isZero();
+        assertThat(out).contains("different words");
+    }
+
+    @Test
+    void brokerStartsWithTheExampleConfigurationAndRunsAnApplication() throws Exception {
+        String config = Installation.ROOT.resolve("config/server.properties").toString();
+        String data = directory.resolve("data").toString();
+        Process broker = start("broker", "--config", config, "--listen", "127.0.0.1:0", "--data", data);
+        try {
+            String bootstrap = lineBeginningWith("ready kafka=", broker).split("[= ]")[2];
+            for (String topic : List.of("lines", "lengths")) {
+                Process topics = start("topics", "--create", "--topic", topic, "--bootstrap", bootstrap);
+                assertThat(topics.waitFor()).isZero();
+            }
+            runApplication(bootstrap);
+            broker.destroy();
+            assertThat(broker.waitFor()).isZero();
+        } finally {
+            broker.destroyForcibly();
+        }
+    }
+
+    private void runApplication(String bootstrap) throws Exception {
+        Path classes = Path.of(LineLengths.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        Process application = start(
+                "run",
+                "--app",
+                LineLengths.class.getName(),
+                "--classpath",
+                classes.toString(),
+                "--bootstrap",
+                bootstrap);
+        try {
+            assertThat(lineBeginningWith("running application.id=", application))
+                    .isNotEmpty();
+            application.destroy();
+            assertThat(application.waitFor()).isZero();
+        } finally {
+            application.destroyForcibly();
+        }
+    }
+
+    private Process start(String... arguments) throws IOException {
+        return Installation.start(directory, arguments);
+    }
+
+    private String lineBeginningWith(String beginning, Process process) throws IOException, InterruptedException {
+        var lines = process.inputReader(UTF_8);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.startsWith(beginning)) {
+                return line;
+            }
+        }
+        process.waitFor(10, TimeUnit.SECONDS);
+        throw new AssertionError("Expected a line '" + beginning + "…', but the process ended: "
+                + Files.readString(directory.resolve("errors")));
+    }
+}

@@ -1,0 +1,91 @@
+package io.splashdam.app.perf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.app.CommandRun;
+import io.splashdam.perf.cluster.SplashdamProduct;
+import io.splashdam.perf.compare.Figure;
+import io.splashdam.perf.compare.Metric;
+import io.splashdam.perf.compare.Report;
+import io.splashdam.perf.compare.Result;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code perf compare} with few records against Apache Kafka, which it downloads unless it is in the cache. */
+@Tag("soak")
+class CompareSoakIT {
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void useALauncherWithoutMaven() throws IOException {
+        LinkedInstallation.use(directory.resolve("installation"));
+    }
+
+    @AfterEach
+    void forgetLauncher() {
+        System.clearProperty(SplashdamProduct.LAUNCHER_PROPERTY);
+    }
+
+    @Test
+    void everyBrokerWorkloadRunsOnBothProducts() throws Exception {
+        Report report = compare("--workloads", "produce,consume,batch,latency,transactions,memory,startup");
+
+        assertThat(report.results()).filteredOn(result -> !result.isCold()).hasSize(12);
+        assertThat(report.results()).filteredOn(Result::isCold).hasSize(2);
+        assertThat(report.results())
+                .filteredOn(result -> result.other().durability().equals("fsync"))
+                .extracting(Result::workload)
+                .containsExactly("produce-durable", "latency-durable");
+    }
+
+    @Test
+    void everyStreamsWorkloadRunsOnBothLibraries() throws Exception {
+        Report report = compare("--workloads", "streams,nexmark-q5");
+
+        assertThat(report.results()).hasSize(7).allSatisfy(result -> {
+            assertThat(result.splashdam().settings()).startsWith("Splashdam").contains("exactly_once_v2");
+            assertThat(result.other().settings()).startsWith("Kafka Streams").contains("exactly_once_v2");
+        });
+    }
+
+    @Test
+    void clustersLoseNoAcknowledgedRecordWithTheirLeader() throws Exception {
+        Report report = compare("--cluster", "3", "--workloads", "failover");
+
+        assertThat(report.results())
+                .hasSize(2)
+                .allMatch(result -> result.figure(Metric.GAP).isPresent());
+    }
+
+    private Report compare(String... options) throws Exception {
+        Path data = directory.resolve("data");
+        Path json = directory.resolve("report.json");
+        List<String> words = new ArrayList<>(List.of("perf", "compare", "--quick", "--pairs", "1", "--scale", "0.01"));
+        words.addAll(List.of("--dir", data.toString(), "--json", json.toString(), "-o", "json"));
+        words.addAll(List.of(options));
+
+        CommandRun run = CommandRun.of(words.toArray(String[]::new));
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        Report report = Report.read(json);
+        assertThat(report.isComplete()).isTrue();
+        for (Result result : report.results()) {
+            assertThat(result.figures()).as(result.toString()).isNotEmpty();
+            for (Figure figure : result.figures()) {
+                assertThat(figure.splashdam()).hasSize(1);
+                assertThat(figure.other()).hasSize(1);
+            }
+        }
+        assertThat(data).isEmptyDirectory();
+        assertThat(ProcessHandle.current().children()).isEmpty();
+        return report;
+    }
+}

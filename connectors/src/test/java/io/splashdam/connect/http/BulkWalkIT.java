@@ -1,0 +1,120 @@
+package io.splashdam.connect.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectSettings;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.task.PartitionHash;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Writes random records to a server that fails at random, and restarts the connector from time to time. To repeat a
+ * run, use {@code mvn -pl connectors -am verify -Dtest=BulkWalkIT}; the seed
+ * is part of the test's name.
+ */
+class BulkWalkIT {
+    private static final int PARTITIONS = 3;
+    private static final ConnectSettings SETTINGS = ConnectSettings.parse(Map.of(
+            "commit.max.bytes", "8000",
+            "commit.interval.ms", "5",
+            "errors.tolerance", "all",
+            "errors.deadletterqueue.topic.name", "dead",
+            "errors.retry.delay.max.ms", "2"));
+
+    @TempDir
+    Path temp;
+
+    private static void append(Splashdam splashdam, byte @Nullable [] key, @Nullable String value, int partition) {
+        BatchBuilder batch = new BatchBuilder(1 << 20);
+        batch.begin(ByteBuffer.allocate(1024));
+        batch.append(
+                1_700_000_000_000L,
+                key == null ? null : ByteBuffer.wrap(key),
+                value == null ? null : ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)),
+                List.of());
+        splashdam.client().append("rows", partition, batch.build());
+    }
+
+    private static byte[] key(Random random) {
+        int number = random.nextInt(40);
+        return switch (number % 4) {
+            case 0 -> ByteBuffer.allocate(8).putLong(number).array();
+            case 1 -> ("long-" + "x".repeat(600) + number).getBytes(StandardCharsets.UTF_8);
+            case 2 -> ("ключ \"" + number).getBytes(StandardCharsets.UTF_8);
+            default -> ("key-" + number).getBytes(StandardCharsets.UTF_8);
+        };
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void theDocumentsAreTheLastValuesOfTheirKeys(long seed) throws Exception {
+        Random random = new Random(seed);
+        boolean isDataStream = seed % 3 == 0;
+        BulkIndex index =
+                isDataStream ? new BulkIndex("rows", false, BulkIndex.NullValues.IGNORE, true) : BulkIndex.of("rows");
+        Map<String, String> expected = new TreeMap<>();
+        int poisoned = 0;
+        try (SearchServer server = new SearchServer(new Random(seed));
+                Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
+            HttpTarget target = new HttpTarget(server.url(), Map.of(), random.nextBoolean(), 5_000);
+            HttpSink sink = new HttpSink(target, HttpSink.Format.BULK, index, InstantSource.system());
+            long[] offsets = new long[PARTITIONS];
+            for (int run = 0; run < 4; run++) {
+                try (ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+                    runner.sink("out", List.of("rows"), sink, SETTINGS);
+                    for (int i = 0; i < 150; i++) {
+                        byte[] key = random.nextInt(10) == 0 ? null : key(random);
+                        boolean isPoisoned = random.nextInt(30) == 0;
+                        String value = random.nextInt(5) == 0
+                                ? null
+                                : "{\"n\":" + run + "." + i + (isPoisoned ? ",\"poison\":1" : "")
+                                        + ",\"@timestamp\":\"2026-01-01\"}";
+                        int partition = key == null
+                                ? random.nextInt(PARTITIONS)
+                                : PartitionHash.partition(key, 0, key.length, PARTITIONS);
+                        append(splashdam, key, value, partition);
+                        String id = key == null || isDataStream
+                                ? "rows-" + partition + "-" + offsets[partition]
+                                : DocumentId.of(key);
+                        offsets[partition]++;
+                        if (value == null) {
+                            expected.remove(id);
+                        } else if (isPoisoned) {
+                            poisoned++;
+                        } else {
+                            expected.put(id, value);
+                        }
+                    }
+                    if (run == 3) {
+                        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+                            assertThat(runner.status("out").error()).isNull();
+                            assertThat(runner.isWritten()).isTrue();
+                        });
+                    }
+                }
+            }
+            assertThat(server.documents()).isEqualTo(expected);
+            List<Long> dead = new ArrayList<>();
+            dead.add(splashdam.client().endOffset("dead", 0));
+            assertThat(dead.get(0)).isGreaterThanOrEqualTo(poisoned);
+        }
+    }
+}

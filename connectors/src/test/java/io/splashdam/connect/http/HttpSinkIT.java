@@ -1,0 +1,284 @@
+package io.splashdam.connect.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.RejectedRecords;
+import io.splashdam.connect.RetriableFailure;
+import io.splashdam.connect.Sink;
+import io.splashdam.connect.SinkConnector;
+import io.splashdam.connect.SinkRecord;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectSettings;
+import io.splashdam.streams.embedded.Embedded;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HttpSinkIT {
+    private static final TopicPartition ZERO = new TopicPartition("rows", 0);
+
+    /**
+     * The status codes of the next responses, in order; 200 after the last one. With status 0 the server never
+     * responds.
+     */
+    private final Deque<Integer> answers = new ArrayDeque<>();
+
+    private final List<String> bodies = new ArrayList<>();
+    private final List<String> ids = new ArrayList<>();
+    private final CountDownLatch end = new CountDownLatch(1);
+    private String answer = ""; // empty: that everything was written
+    private HttpServer server;
+
+    @BeforeEach
+    void startServer() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(Executors.newCachedThreadPool());
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    @AfterEach
+    void stopServer() {
+        end.countDown();
+        server.stop(0);
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        int status;
+        synchronized (this) {
+            status = answers.isEmpty() ? 200 : answers.poll();
+            status = status == 200 && body.contains("poison") ? 400 : status;
+            if (status == 200) {
+                bodies.add(body);
+                ids.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+            }
+        }
+        if (status == 0) {
+            try {
+                end.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        String taken = answer.isEmpty() ? allWritten(body) : answer;
+        byte[] text = (status == 200 ? taken : "server says\nno").getBytes(StandardCharsets.UTF_8);
+        if (status == 429) {
+            exchange.getResponseHeaders().set("Retry-After", "7");
+        }
+        exchange.sendResponseHeaders(Math.max(200, status), text.length);
+        exchange.getResponseBody().write(text);
+        exchange.close();
+    }
+
+    private static String allWritten(String body) {
+        long documents =
+                body.lines().filter(line -> line.startsWith("{\"index\"")).count();
+        String items = String.join(",", Collections.nCopies((int) documents, "{\"index\":{\"status\":201}}"));
+        return "{\"errors\":false,\"items\":[" + items + "]}";
+    }
+
+    private URI url() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/in");
+    }
+
+    private static Sink open(HttpSink sink) throws IOException {
+        return sink.open(new SinkConnector.Context("app-out", List.of(ZERO), Map.of(ZERO, 7L), Map.of()));
+    }
+
+    private static SinkRecord record(long offset, String value) {
+        byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
+        return new SinkRecord(ZERO, offset, 0, null, bytes, List.of());
+    }
+
+    @Test
+    void eachFormSendsWhatItsServerExpects() throws Exception {
+        List<SinkRecord> records = List.of(record(7, "{\"a\": 1}"), record(8, "{\"a\":\n2}"));
+        open(HttpSink.single(url())).write(records, Map.of());
+        assertThat(bodies).containsExactly("{\"a\": 1}", "{\"a\":\n2}");
+        assertThat(ids).containsExactly("rows-0-7", "rows-0-8");
+        bodies.clear();
+        open(HttpSink.lines(url())).write(records.subList(0, 1), Map.of());
+        assertThat(bodies).containsExactly("{\"a\": 1}\n");
+        bodies.clear();
+        open(HttpSink.bulk(url(), "orders")).write(records, Map.of());
+        assertThat(bodies.get(0)
+                        .replaceAll("\"_index\":\"orders\",\"_id\":\"(.*?)\"", "\"_id\":\"$1\",\"_index\":\"orders\""))
+                .isEqualTo("{\"index\":{\"_id\":\"rows-0-7\",\"_index\":\"orders\"}}\n{\"a\": 1}\n"
+                        + "{\"index\":{\"_id\":\"rows-0-8\",\"_index\":\"orders\"}}\n{\"a\":2}\n");
+        assertThat(open(HttpSink.lines(url())).positions()).isEqualTo(Map.of(ZERO, 7L));
+    }
+
+    @Test
+    void overloadedServerIsRetried() throws Exception {
+        Sink sink = open(HttpSink.lines(url()).withTimeoutMs(200));
+        for (int status : new int[] {429, 500, 503, 408}) {
+            answers.add(status);
+            assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
+                    .isInstanceOf(RetriableFailure.class)
+                    .hasMessage(url() + " answered " + status + " server says")
+                    .extracting(failure -> ((RetriableFailure) failure).retryAfterMs())
+                    .isEqualTo(status == 429 ? 7000L : 0L);
+        }
+        answers.add(0);
+        assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
+                .isInstanceOf(RetriableFailure.class)
+                .hasMessage(url() + ": request timed out");
+        answers.add(403);
+        assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
+                .isNotInstanceOf(RetriableFailure.class)
+                .hasMessage(url() + " answered 403 server says; check url and the headers");
+    }
+
+    @Test
+    void rejectedRecordsOfABatchAreFound() throws Exception {
+        List<SinkRecord> records = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            records.add(record(i, i == 2 || i == 7 ? "poison" : "good " + i));
+        }
+        RejectedRecords rejected = catchThrowableOfType(
+                RejectedRecords.class, () -> open(HttpSink.lines(url())).write(records, Map.of()));
+        assertThat(rejected.reasons().keySet()).containsExactlyInAnyOrder(records.get(2), records.get(7));
+        assertThat(rejected.reasons().values()).containsOnly(url() + " answered 400 server says");
+    }
+
+    @Test
+    void bulkResponseNamesRejectedDocuments() throws Exception {
+        answer = "{\"errors\":true,\"items\":[{\"index\":{\"status\":201}},{\"index\":{\"status\":400,\"error\":"
+                + "{\"type\":\"mapper_parsing_exception\",\"reason\":\"failed to parse [a]\"}}}]}";
+        List<SinkRecord> records = List.of(record(0, "{\"a\":1}"), record(1, "{\"a\":\"x\"}"));
+        RejectedRecords rejected = catchThrowableOfType(
+                RejectedRecords.class, () -> open(HttpSink.bulk(url(), "i")).write(records, Map.of()));
+        assertThat(Map.copyOf(rejected.reasons()))
+                .isEqualTo(Map.of(records.get(1), "400 mapper_parsing_exception: failed to parse [a]"));
+        answer = answer.replace("400", "429");
+        assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(records, Map.of()))
+                .isInstanceOf(RetriableFailure.class)
+                .hasMessageContaining("rows-0-1: 429");
+        answer = "";
+        RejectedRecords noJson = catchThrowableOfType(
+                RejectedRecords.class, () -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "no")), Map.of()));
+        assertThat(noJson.reasons().values()).containsExactly("the value is not a JSON object");
+    }
+
+    /** A response is only valid if it contains a result for each operation. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<html><body>Please log in</body></html>",
+                " ",
+                "{}",
+                "{\"errors\":false}",
+                "{\"errors\":false,\"items\":[{\"index\":{\"status\":201}}",
+                "{\"errors\":false,\"items\":[{\"index\":{\"status\":201}}]}",
+                "{\"errors\":false,\"items\":[{\"index\":{\"status\":201}},{\"index\":{}}]}",
+                "{\"errors\":false,\"items\":[{\"index\":{\"status\":201}},{\"delete\":{\"status\":200}}]}"
+            })
+    void anAnswerThatIsNoResultOfABulkRequestDoesNotCountAsWritten(String other) throws Exception {
+        answer = other;
+        List<SinkRecord> records = List.of(record(0, "{\"a\":1}"), record(1, "{\"a\":2}"));
+        assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(records, Map.of()))
+                .isInstanceOfSatisfying(
+                        RetriableFailure.class,
+                        failure -> assertThat(failure.writtenOffsets()).isEmpty())
+                .hasMessageContaining("not the response to a bulk request");
+    }
+
+    @Test
+    void indexErrorStopsTheConnector() {
+        answer = "{\"errors\":true,\"items\":[{\"index\":{\"status\":404,\"error\":"
+                + "{\"type\":\"index_not_found_exception\",\"reason\":\"no such index [i]\"}}}]}";
+        assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "{}")), Map.of()))
+                .isNotInstanceOf(RetriableFailure.class)
+                .hasMessageContaining("no such index [i]; check the index");
+        answer = answer.replace("404", "400")
+                .replace("index_not_found_exception", "illegal_argument_exception")
+                .replace("no such index [i]", "only write ops with an op_type of create are allowed in data streams");
+        assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "{}")), Map.of()))
+                .isNotInstanceOf(RetriableFailure.class)
+                .hasMessageContaining("allowed in data streams; check the index");
+        answers.add(302);
+        assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "{}")), Map.of()))
+                .isNotInstanceOf(RetriableFailure.class)
+                .hasMessageContaining("redirects with 302");
+        SinkConnector.Context twoTopics = new SinkConnector.Context(
+                "app-out", List.of(ZERO, new TopicPartition("others", 0)), Map.of(), Map.of());
+        assertThatThrownBy(() -> HttpSink.bulk(url(), "i").open(twoTopics)).hasMessageContaining("key.ignore=true");
+    }
+
+    @Test
+    void throughServerErrorsEveryLineArrives(@TempDir Path temp) throws Exception {
+        answers.addAll(List.of(500, 429, 503, 500));
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < 300; i++) {
+            lines.append("line ").append(i).append('\n');
+        }
+        Path input = Files.writeString(temp.resolve("input"), lines);
+        ConnectSettings settings = ConnectSettings.parse(
+                Map.of("commit.max.bytes", "3000", "commit.interval.ms", "5", "errors.retry.delay.max.ms", "20"));
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
+                ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+            splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
+            runner.source("in", "rows", FileTail.of(input), settings);
+            runner.sink("out", List.of("rows"), HttpSink.lines(url()), settings);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> runner.status("out").records() == 300);
+            assertThat(runner.status("out").retries()).isEqualTo(4);
+        }
+        assertThat(String.join("", bodies)).isEqualTo(lines.toString());
+    }
+
+    @Test
+    void singleRecordsThatWereTakenDoNotComeAgainAfterAFailure(@TempDir Path temp) throws Exception {
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < 50; i++) {
+            lines.append("line ").append(i).append('\n');
+            // One of two requests fails, so that no batch is ever written as a whole.
+            answers.addAll(List.of(200, 500));
+        }
+        Path input = Files.writeString(temp.resolve("input"), lines);
+        ConnectSettings settings = ConnectSettings.parse(Map.of("errors.retry.delay.max.ms", "1"));
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
+                ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+            splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
+            runner.source("in", "rows", FileTail.of(input), settings);
+            runner.sink("out", List.of("rows"), HttpSink.single(url()), settings);
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> runner.status("out").records() == 50);
+        }
+        assertThat(String.join("\n", bodies) + "\n").isEqualTo(lines.toString());
+    }
+
+    @Test
+    void invalidAddressIsReportedInOneLine() {
+        assertThatThrownBy(() -> HttpSink.lines(URI.create("search:9200")))
+                .hasMessage("url=search:9200: expected http://host/… or https://host/…");
+    }
+}

@@ -1,0 +1,165 @@
+package io.splashdam.kraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.access.SampleRequest;
+import io.splashdam.broker.access.SecurityFixtures;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.controller.Topics;
+import io.splashdam.server.wire.SupportedApis;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Node 1 is the controller, and node 2 forwards to it. Both log in as root. */
+@Timeout(120)
+class ClusterAuthorizationIT {
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        Map<String, String> settings = SecurityFixtures.brokerSettings();
+        settings.remove("listeners");
+        settings.put("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT");
+        settings.put("sasl.jaas.config", SecurityFixtures.jaas("root", List.of("root", "alice", "eve")));
+        settings.put("controlled.shutdown.enable", "false");
+        cluster = new LocalCluster(directory, 1, settings);
+        cluster.start(1, 2);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void changesReachAllNodes() {
+        SecurityImage image = SecurityFixtures.changeEverything(cluster.broker(2));
+        await().until(() -> cluster.broker(1).image().security().equals(image));
+    }
+
+    @Test
+    void controllerAuthorizesTheClientAndNotTheForwardingBroker() {
+        Topics topics =
+                cluster.broker(2).topics().onBehalfOf(new Caller("User:eve", InetAddress.getLoopbackAddress(), ""));
+        assertThat(topics.findOrCreate("hers").join().error()).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    @Test
+    void userWithMinimalPermissionsCreatesATopicAndCommitsATransaction() throws Exception {
+        SecurityFixtures.addAcls(
+                cluster.broker(2),
+                "ALLOW alice CREATE TOPIC orders",
+                "ALLOW alice WRITE TOPIC orders",
+                "ALLOW alice WRITE TRANSACTIONAL_ID t");
+        await().until(() -> cluster.broker(1)
+                .image()
+                .security()
+                .equals(cluster.broker(2).image().security()));
+        Map<String, Object> client = SecurityFixtures.clientSettings(cluster.bootstrap(), "alice");
+        client.put("transactional.id", "t");
+        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            assertThat(producer.send(new ProducerRecord<>("orders", "value"))
+                            .get()
+                            .offset())
+                    .isZero();
+            producer.commitTransaction();
+        }
+    }
+
+    @Test
+    void everyApiOfTheControllerRefusesAUserWithoutAcls() throws IOException {
+        assertAllRefused(cluster.controllerAddress(1), api -> !api.name.matches("ApiVersions|Sasl.*"));
+    }
+
+    @Test
+    void everyForwardedApiRefusesAUserWithoutAcls() throws IOException {
+        assertAllRefused(
+                cluster.address(2),
+                api -> !SupportedApis.SINGLE_NODE.isKnown(api.id) || (api.forwardable && !api.name.endsWith("Token")));
+    }
+
+    private static void assertAllRefused(String address, Predicate<ApiKeys> isChecked) throws IOException {
+        try (var socket = new Socket("127.0.0.1", Integer.parseInt(address.substring(address.indexOf(':') + 1)))) {
+            exchange(socket, new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
+            exchange(
+                    socket,
+                    new SaslAuthenticateRequestData()
+                            .setAuthBytes(("\0eve\0" + SecurityFixtures.PASSWORD).getBytes(StandardCharsets.UTF_8)),
+                    1);
+            var listed = ((ApiVersionsResponseData) exchange(socket, new ApiVersionsRequestData(), 0)).apiKeys();
+            assertThat(listed).hasSizeGreaterThan(30);
+            for (var each : listed) {
+                ApiKeys api = ApiKeys.forId(each.apiKey());
+                var sample = new SampleRequest(api, "orders", Uuid.ONE_UUID, "g", "t");
+                for (short version = each.minVersion();
+                        isChecked.test(api) && version <= each.maxVersion();
+                        version++) {
+                    ApiMessage request = api.messageType.newRequest();
+                    request.read(new ByteBufferAccessor(sample.encode(version)), version);
+                    assertThat(errorsOf(exchange(socket, request, version)))
+                            .as("%s v%s", api, version)
+                            .isNotEmpty()
+                            .allMatch(error -> error.name().endsWith("AUTHORIZATION_FAILED"));
+                }
+            }
+        }
+    }
+
+    /** The messages have no common interface for their error codes, but all print them alike. */
+    private static List<ErrorCode> errorsOf(ApiMessage response) {
+        return Pattern.compile("\\berrorCode=(-?[1-9]\\d*)")
+                .matcher(response.toString())
+                .results()
+                .map(code -> ErrorCode.of(Short.parseShort(code.group(1))))
+                .toList();
+    }
+
+    private static ApiMessage exchange(Socket socket, ApiMessage request, int version) throws IOException {
+        var header = new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, "", 0);
+        ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion());
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + bytes.remaining())
+                        .putInt(bytes.remaining())
+                        .put(bytes)
+                        .array());
+        var in = new DataInputStream(socket.getInputStream());
+        ByteBuffer received = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+        ResponseHeader.parse(received, header.toResponseHeader().headerVersion());
+        ApiMessage response = header.apiKey().messageType.newResponse();
+        response.read(new ByteBufferAccessor(received), header.apiVersion());
+        return response;
+    }
+}

@@ -1,0 +1,136 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that a running application uses new partitions and topics. */
+class GrowingTopicsIT {
+    private static final Object[] WATCHFUL = {"metadata.max.age.ms", 50};
+
+    private Rig rig;
+
+    @BeforeEach
+    void open(@TempDir Path temp) {
+        rig = new Rig(temp);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, exactly_once_v2", "STANDALONE, at_least_once", "MEMBER, exactly_once_v2"})
+    void sinksAndDeadLettersUseNewPartitions(Mode mode, String guarantee) throws Exception {
+        List<String> topics = List.of("out", "dynamic", "custom", "dead");
+        rig.create("dynamic", "custom", "dead");
+        rig.lines.writeByKey("in", "k", "v");
+        Rig.catchUp(rig.start(
+                mode,
+                builder -> {
+                    KStream<String, String> in = builder.stream("in");
+                    in.to("out");
+                    in.to((key, value, context) -> "dynamic");
+                    in.to(
+                            "custom",
+                            Produced.streamPartitioner((topic, key, value, count) -> Optional.of(Set.of(count - 1))));
+                    in.foreach((key, value) -> Integer.parseInt(value));
+                },
+                "metadata.max.age.ms",
+                50,
+                "processing.guarantee",
+                guarantee,
+                "processing.exception.handler",
+                "continue",
+                "errors.dead.letter.queue.topic.name",
+                "dead"));
+
+        for (String topic : topics) {
+            rig.grow(topic, 3);
+        }
+
+        assertThat(PartitionHash.partition(new byte[] {'k'}, 0, 1, 3)).isEqualTo(2);
+        Rig.eventually(() -> {
+            rig.lines.writeByKey("in", "k", "v");
+            assertThat(topics).allMatch(topic -> rig.client.endOffset(topic, 2) > 0);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, local", "EMBEDDED, topic", "STANDALONE, local"})
+    void sourcesReadNewPartitionsAndTopics(Mode mode, String exchange) throws Exception {
+        rig.lines.write("in", 0, "first");
+        Rig.catchUp(rig.start(
+                mode,
+                builder -> builder.stream(Pattern.compile("in.*")).to("out"),
+                "metadata.max.age.ms",
+                50,
+                "num.stream.threads",
+                2,
+                "exchange",
+                exchange));
+
+        rig.grow("in", 2);
+        rig.create("inner");
+        rig.lines.write("in", 1, "new partition");
+        rig.lines.write("inner", 0, "new topic");
+
+        Rig.eventually(() ->
+                assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("first", "new partition", "new topic"));
+    }
+
+    @Test
+    void aGlobalStoreReadsNewPartitions() throws Exception {
+        StreamsApp app =
+                rig.start(Mode.EMBEDDED, builder -> builder.globalTable("in", Materialized.as("all")), WATCHFUL);
+        assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+
+        rig.grow("in", 3);
+        rig.lines.writeByKey("in", "k", "v");
+
+        Rig.eventually(
+                () -> assertThat(app.<String, String>store("all").get("k")).isEqualTo("v"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, local, in, Changelog app-counts-changelog has 1 partitions",
+        "true, local, in, the keys of store counts would be spread over 2 tasks instead of 1",
+        "true, topic, app-counts-repartition, Repartition topic app-counts-repartition has 2 partitions"
+    })
+    void anApplicationStopsIfKeysWouldLeaveTheirState(boolean isRekeyed, String exchange, String grown, String message)
+            throws Exception {
+        rig.lines.writeByKey("in", "k", "v");
+        StreamsApp app = rig.start(
+                Mode.EMBEDDED,
+                builder -> {
+                    KStream<String, String> in = builder.stream("in");
+                    (isRekeyed ? in.groupBy((key, value) -> value) : in.groupByKey()).count(Materialized.as("counts"));
+                },
+                "metadata.max.age.ms",
+                50,
+                "exchange",
+                exchange);
+        Rig.catchUp(app);
+
+        rig.grow(grown, 2);
+
+        assertThat(Rig.failureOf(app)).hasMessageContaining(message);
+    }
+}

@@ -1,0 +1,115 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One sub-topology, its partitions shared by threads, each of which commits alone. */
+class PartitionThreadsIT {
+    private static final int PARTITIONS = 3;
+
+    @TempDir
+    Path temp;
+
+    private final Set<String> threads = ConcurrentHashMap.newKeySet();
+
+    private Topology counts() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("keyed", Consumed.with(Serdes.String(), Serdes.String()))
+                .peek((key, value) -> threads.add(Thread.currentThread().getName()))
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                .count(Materialized.as("counts"))
+                .toStream()
+                .to("counted", Produced.with(Serdes.String(), Serdes.Long()));
+        return builder.build();
+    }
+
+    /** One record of a key of its own into each partition. */
+    private static void write(Splashdam splashdam) {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            BatchBuilder batch = new BatchBuilder();
+            batch.begin(ByteBuffer.allocate(1024));
+            batch.append(5L, ("k" + partition).getBytes(StandardCharsets.UTF_8), new byte[] {'v'});
+            splashdam.client().append("keyed", partition, batch.build());
+        }
+    }
+
+    private static Map<String, Long> all(StreamsApp app) {
+        Map<String, Long> all = new TreeMap<>();
+        try (var entries = app.<String, Long>store("counts").all()) {
+            entries.forEachRemaining(entry -> all.put(entry.key, entry.value));
+        }
+        return all;
+    }
+
+    @Test
+    void aSubTopologyThatRepartitionsToItselfInMemoryStaysOnOneThread() throws InterruptedException {
+        StreamsBuilder builder = new StreamsBuilder();
+        KTable<String, String> table = builder.table("keyed");
+        Set<String> joined = ConcurrentHashMap.newKeySet();
+        table.leftJoin(table, (String value) -> value, (left, right) -> left)
+                .toStream()
+                .foreach((key, value) -> joined.add(key));
+        AppConfig config = AppConfig.of("itself")
+                .withStateDir(temp)
+                .withDefaultSerdes(Serdes.String(), Serdes.String())
+                .withThreads(PARTITIONS);
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("keyed", PARTITIONS, Map.of());
+            write(splashdam);
+            try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam))) {
+                app.start();
+
+                assertThat(app.awaitCaughtUp(Duration.ofSeconds(20))).isTrue();
+                assertThat(joined).containsExactlyInAnyOrder("k0", "k1", "k2");
+            }
+        }
+    }
+
+    @Test
+    void countsGoOnWhateverTheNumberOfThreads() throws InterruptedException {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("keyed", PARTITIONS, Map.of());
+            splashdam.client().createTopicIfAbsent("counted", PARTITIONS, Map.of());
+            long runs = 0;
+            for (int count : new int[] {1, 2, 8, 1}) {
+                runs++;
+                long expected = runs;
+                threads.clear();
+                write(splashdam);
+                AppConfig config = AppConfig.of("shared")
+                        .withStateDir(temp.resolve("state"))
+                        .withThreads(count);
+                try (StreamsApp app = new StreamsApp(counts(), config, Embedded.on(splashdam))) {
+                    app.start();
+                    assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
+                    await().atMost(Duration.ofSeconds(20))
+                            .untilAsserted(() -> assertThat(all(app))
+                                    .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected)));
+                }
+                assertThat(threads).hasSize(Math.min(count, PARTITIONS));
+                assertThat(new Lines(splashdam.client()).readCounts("counted"))
+                        .isEqualTo(Map.of("k0", expected, "k1", expected, "k2", expected));
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Windows that close by watermarks, in the broker's process. */
+class WatermarkAppIT {
+    @TempDir
+    Path temp;
+
+    private Splashdam splashdam;
+
+    @BeforeEach
+    void startBroker() {
+        splashdam = Splashdam.open(temp.resolve("data"));
+        splashdam.client().createTopicIfAbsent("lines", 2, Map.of());
+        splashdam.client().createTopicIfAbsent("closed", 1, Map.of());
+    }
+
+    @AfterEach
+    void stopBroker() {
+        splashdam.close();
+    }
+
+    /** Lines are times; counted over all partitions in windows of 10 ms. */
+    private static Topology closedCounts() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(
+                        "lines",
+                        Consumed.with(Serdes.String(), Serdes.String())
+                                .withTimestampExtractor((record, before) -> Long.parseLong((String) record.value()))
+                                .withWatermarks(Watermarks.ascending().idleAfter(Duration.ofMillis(200))))
+                .groupBy((key, time) -> "all", Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream((windowed, count) -> "all")
+                .mapValues(count -> "closed-" + count)
+                .to("closed", Produced.with(Serdes.String(), Serdes.String()));
+        return builder.build();
+    }
+
+    private StreamsApp app(Exchange exchange) {
+        AppConfig config = AppConfig.of("windows")
+                .withStateDir(temp.resolve("state"))
+                .withCommitIntervalMs(20)
+                .withExchange(exchange);
+        return new StreamsApp(closedCounts(), config, Embedded.on(splashdam));
+    }
+
+    private void awaitClosed(Map<String, Long> expected) {
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(new Lines(splashdam.client()).words("closed"))
+                        .isEqualTo(expected));
+    }
+
+    @Test
+    void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain() throws Exception {
+        new Lines(splashdam.client()).write(0, "1", "2", "10");
+        try (StreamsApp app = app(Exchange.LOCAL)) {
+            app.start();
+            awaitClosed(Map.of("closed-2", 1L));
+        }
+        new Lines(splashdam.client()).write(0, "11", "12", "20");
+        try (StreamsApp app = app(Exchange.LOCAL)) {
+            app.start();
+            awaitClosed(Map.of("closed-2", 1L, "closed-3", 1L));
+        }
+    }
+
+    @Test
+    void topicsBetweenSubTopologiesAreRefused() {
+        try (StreamsApp app = app(Exchange.TOPIC)) {
+            assertThatThrownBy(app::start).isInstanceOf(StartFailure.class).hasMessageContaining("exchange=local");
+        }
+    }
+}

@@ -1,0 +1,395 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.runtime.InputOffsets;
+import io.splashdam.streams.engine.serde.ConfiguredSerde;
+import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.TimeWindows;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stateless tasks before a repartitioning in memory run on the threads that have no tasks of their own. */
+class WorkerThreadsIT {
+    private static final int PARTITIONS = 3;
+
+    @TempDir
+    Path temp;
+
+    private Splashdam splashdam = Splashdam.inMemory();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
+    @BeforeEach
+    void createTopics() {
+        splashdam.client().createTopicIfAbsent("numbers", PARTITIONS, Map.of());
+        splashdam.client().createTopicIfAbsent("counted", PARTITIONS, Map.of());
+    }
+
+    @AfterEach
+    void noWorkerIsLeft() {
+        splashdam.close();
+        assertThat(threads).noneMatch(thread -> thread.getName().contains("Worker") && thread.isAlive());
+    }
+
+    @Test
+    void recordsOfATaskAreProcessedOneAtATimeAndArriveInOrder() {
+        int records = 20_000;
+        write(records);
+        AtomicIntegerArray running = new AtomicIntegerArray(PARTITIONS);
+        AtomicInteger violations = new AtomicInteger();
+        Map<String, Integer> next = new ConcurrentHashMap<>();
+        Function<String, List<String>> mapper = value -> {
+            int partition = Integer.parseInt(keyOf(value));
+            violations.addAndGet(running.getAndIncrement(partition));
+            running.decrementAndGet(partition);
+            return List.of(value);
+        };
+        BiConsumer<String, String> downstream = (key, value) ->
+                violations.addAndGet(value.equals(key + " " + (next.merge(key, 1, Integer::sum) - 1)) ? 0 : 1);
+
+        try (StreamsApp app = start(mapper, downstream, config())) {
+            awaitCounts(records);
+            assertThat(app.failure()).isNull();
+        }
+
+        assertThat(violations).hasValue(0);
+        assertThat(threads)
+                .extracting(Thread::getName)
+                .isSubsetOf("workers-StreamThread-1-Worker-1", "workers-StreamThread-1-Worker-2");
+    }
+
+    @Test
+    void resultsOfOneBatchMayExceedTheBufferOfAWorker() {
+        write(2);
+        try (StreamsApp app = start(value -> Collections.nCopies(100_000, value), (key, value) -> {}, config())) {
+            awaitCounts(200_000);
+            assertThat(app.failure()).isNull();
+        }
+    }
+
+    @Test
+    void failureNamesItsRecordAndTheNextRunContinuesExactly() {
+        write(10_000);
+        Function<String, List<String>> failing = value -> {
+            if (value.equals("1 7000")) {
+                throw new IllegalArgumentException("not this one");
+            }
+            return Collections.nCopies(30, value);
+        };
+        try (StreamsApp app = start(failing, (key, value) -> {}, config().withCommitIntervalMs(1))) {
+            soon().until(() -> app.failure() != null);
+            assertThat(app.failure()).hasMessageContainingAll("numbers, partition 1, offset 7000", "not this one");
+        }
+
+        try (StreamsApp app = start(value -> Collections.nCopies(30, value), (key, value) -> {}, config())) {
+            awaitCounts(300_000);
+            assertThat(app.failure()).isNull();
+        }
+    }
+
+    @Test
+    void closingCommitsEveryRecordThatAWorkerHasSeen() {
+        write(30_000);
+        AtomicInteger seen = new AtomicInteger();
+        CompletableFuture<Boolean> isFirstSeen = new CompletableFuture<>();
+        Function<String, List<String>> mapper = value -> {
+            seen.incrementAndGet();
+            isFirstSeen.complete(true);
+            return List.of(value);
+        };
+        try (StreamsApp app = start(mapper, (key, value) -> {}, config())) {
+            isFirstSeen.join();
+            assertThat(app.failure()).isNull();
+        }
+
+        assertThat(committedInputs()).isEqualTo(seen.get());
+        assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
+    }
+
+    @Test
+    void closingDoesNotMakeTheRecordsOfASlowerPartitionLate() throws InterruptedException {
+        splashdam.client().deleteTopic("numbers");
+        splashdam.client().createTopicIfAbsent("numbers", PARTITIONS + 1, Map.of());
+        write(1_000);
+        BatchBuilder later = new BatchBuilder();
+        later.begin(ByteBuffer.allocate(1024));
+        later.append(1_000_000L, null, "later".getBytes(StandardCharsets.UTF_8));
+        splashdam.client().append("numbers", PARTITIONS, later.build());
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
+        AtomicInteger aggregated = new AtomicInteger();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                .filter((key, value) -> {
+                    seen.add(value);
+                    return !value.equals("0 0") || isClosing.join();
+                })
+                .groupBy((key, value) -> "key", Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
+                .aggregate(
+                        () -> 0,
+                        (key, value, last) -> aggregated.incrementAndGet(),
+                        Materialized.with(Serdes.String(), Serdes.Integer()));
+
+        try (var app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> seen.containsAll(Set.of("0 0", "later")));
+            app.close(Duration.ZERO);
+            isClosing.complete(true);
+            app.awaitEnd();
+        }
+        try (var app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> committedInputs() == PARTITIONS * 1_000 + 1);
+        }
+
+        assertThat(aggregated).hasValue(PARTITIONS * 1_000 + 1);
+    }
+
+    @Test
+    void resultsThatArePendingAtCloseMayExceedOneTransaction() {
+        useSmallTransactions();
+        write(10_000);
+        AtomicInteger seen = new AtomicInteger();
+        CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
+        Function<String, List<String>> mapper = value -> {
+            seen.incrementAndGet();
+            isClosing.join();
+            return Collections.nCopies(4, value);
+        };
+        StreamsApp app = start(mapper, (key, value) -> {}, config().withMaxCacheBytes(0));
+        try (app) {
+            soon().until(() -> seen.get() > 0);
+            InputOffsets read = app.started().threads().get(0).inputOffsets();
+            soon().until(() -> IntStream.range(0, PARTITIONS)
+                    .allMatch(partition -> read.lastRead(new TopicPartition("numbers", partition)) == 9_999));
+            app.close(Duration.ZERO);
+            isClosing.complete(true);
+            soon().until(() -> app.state().hasEnded());
+        }
+
+        assertThat(app.failure()).isNull();
+        assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(4L * seen.get());
+    }
+
+    @Test
+    void resultsThatWaitForAsynchronousCallsMayExceedOneTransaction() {
+        useSmallTransactions();
+        write(7_000);
+        Executor later = CompletableFuture.delayedExecutor(3, TimeUnit.MILLISECONDS, Runnable::run);
+
+        enlargeAll(
+                21_000,
+                stream -> stream.mapAsync(
+                        (key, value, context) -> CompletableFuture.supplyAsync(() -> value, later), Async.unordered()));
+    }
+
+    @Test
+    void resultsBeforeALargeBatchMayExceedOneTransaction() {
+        useSmallTransactions();
+        Lines lines = new Lines(splashdam.client());
+        for (int batch = 0; batch < 10; batch++) {
+            lines.write("numbers", 0, Collections.nCopies(1_100, "0 000").toArray(String[]::new));
+        }
+        for (int batch = 0; batch < 10; batch++) {
+            lines.write("numbers", 0, "0".repeat(batch == 7 ? 900_000 : 1_000_000));
+        }
+
+        enlargeAll(11_010, stream -> stream);
+    }
+
+    /** Runs a topology that writes each short value thirty times as long, until this number of inputs is committed. */
+    private void enlargeAll(long inputs, UnaryOperator<KStream<String, String>> downstream) {
+        StreamsBuilder builder = new StreamsBuilder();
+        downstream
+                .apply(builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                        .filter((key, value) -> value.length() < 100)
+                        .selectKey((key, value) -> "key")
+                        .repartition(Repartitioned.with(Serdes.String(), Serdes.String())))
+                .mapValues(value -> value.repeat(30))
+                .to("counted", Produced.with(Serdes.String(), Serdes.String()));
+        try (var app = new StreamsApp(builder.build(), config().withMaxCacheBytes(0), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> app.failure() != null || committedInputs() == inputs);
+            assertThat(app.failure()).isNull();
+        }
+    }
+
+    @Test
+    void functionOnAWorkerMayQueryAStore() {
+        AtomicReference<StreamsApp> started = new AtomicReference<>();
+        Function<String, List<String>> querying = value -> {
+            Long none = started.get().<String, Long>store("counts").get("no such key");
+            return none == null ? List.of(value) : List.of();
+        };
+        try (StreamsApp app = start(querying, (key, value) -> {}, config())) {
+            started.set(app);
+            soon().until(() -> app.state() == State.RUNNING);
+            write(5);
+            awaitCounts(5);
+        }
+    }
+
+    @Test
+    void functionOnAWorkerDoesNotWaitForItselfWhenItClosesTheApplication() {
+        CompletableFuture<StreamsApp> started = new CompletableFuture<>();
+        CompletableFuture<Boolean> hasEnded = new CompletableFuture<>();
+        Function<String, List<String>> closing = value -> {
+            hasEnded.complete(started.join().close(Duration.ofMinutes(1)));
+            return List.of(value);
+        };
+        write(1);
+        try (StreamsApp app = start(closing, (key, value) -> {}, config())) {
+            started.complete(app);
+            soon().until(() -> app.state() == State.NOT_RUNNING);
+        }
+        assertThat(hasEnded).isCompletedWithValue(false);
+    }
+
+    @Test
+    void instanceOfADefaultSerdeIsNotSharedBetweenAWorkerAndTheStreamThread() {
+        AtomicInteger shared = new AtomicInteger();
+        Serde<String> serde = new ConfiguredSerde<>(() -> {
+            AtomicBoolean hasWritten = new AtomicBoolean();
+            return Serdes.serdeFrom(
+                    (topic, text) -> {
+                        hasWritten.set(true);
+                        return text.getBytes(StandardCharsets.UTF_8);
+                    },
+                    (topic, bytes) -> {
+                        shared.addAndGet(hasWritten.get() ? 1 : 0);
+                        return new String(bytes, StandardCharsets.UTF_8);
+                    });
+        });
+        AtomicInteger received = new AtomicInteger();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                .map((key, value) -> KeyValue.pair(keyOf(value), value))
+                .repartition()
+                .foreach((key, value) -> received.incrementAndGet());
+        write(1);
+        try (StreamsApp app =
+                new StreamsApp(builder.build(), config().withDefaultSerdes(serde, serde), Embedded.on(splashdam))) {
+            app.start();
+            soon().until(() -> received.get() == PARTITIONS);
+        }
+        assertThat(shared).hasValue(0);
+    }
+
+    @Test
+    void tasksStayOnTheStreamThreadIfAHandlerMayWriteDeadLetters() {
+        write(1);
+        ExceptionHandlers handlers =
+                ExceptionHandlers.failing().withDeserialization(new LogAndContinueExceptionHandler());
+        try (StreamsApp app = start(List::of, (key, value) -> {}, config().withHandlers(handlers))) {
+            awaitCounts(1);
+            assertThat(app.failure()).isNull();
+        }
+        assertThat(threads).extracting(Thread::getName).containsExactly("workers-StreamThread-1");
+    }
+
+    private void useSmallTransactions() {
+        splashdam.close();
+        splashdam = Splashdam.inMemory(Map.of("uncommitted.max.bytes", "1000000"));
+        createTopics();
+    }
+
+    private long committedInputs() {
+        return splashdam.client().groupOffsets().committed("workers").join().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    private AppConfig config() {
+        return AppConfig.of("workers")
+                .withStateDir(temp)
+                .withStore(StoreKind.IN_MEMORY)
+                .withThreads(3);
+    }
+
+    private StreamsApp start(
+            Function<String, List<String>> mapper, BiConsumer<String, String> downstream, AppConfig config) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
+                .peek((key, value) -> threads.add(Thread.currentThread()))
+                .flatMapValues(value -> mapper.apply(value))
+                .selectKey((key, value) -> keyOf(value))
+                .repartition(Repartitioned.with(Serdes.String(), Serdes.String()))
+                .peek(downstream::accept)
+                .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                .count(Materialized.as("counts"))
+                .toStream()
+                .to("counted", Produced.with(Serdes.String(), Serdes.Long()));
+        StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+        app.start();
+        return app;
+    }
+
+    private static String keyOf(String value) {
+        return value.substring(0, 1);
+    }
+
+    /** Writes records to each partition. A value consists of the partition and the offset. */
+    private void write(int records) {
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            for (int first = 0; first < records; first += 1000) {
+                BatchBuilder batch = new BatchBuilder();
+                batch.begin(ByteBuffer.allocate(1024));
+                for (int offset = first; offset < Math.min(records, first + 1000); offset++) {
+                    batch.append(5L, null, (partition + " " + offset).getBytes(StandardCharsets.UTF_8));
+                }
+                splashdam.client().append("numbers", partition, batch.build());
+            }
+        }
+    }
+
+    private Map<String, Long> counts() {
+        return new Lines(splashdam.client()).readCounts("counted");
+    }
+
+    private void awaitCounts(long each) {
+        soon().untilAsserted(() -> assertThat(counts()).isEqualTo(Map.of("0", each, "1", each, "2", each)));
+    }
+
+    private static ConditionFactory soon() {
+        return await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(25));
+    }
+}

@@ -1,0 +1,99 @@
+package io.splashdam.streams.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two instances share a table. Each can answer queries for both. */
+class SharedStateIT {
+    private static final int KEYS = 20;
+    private static final int PARTITIONS = 4;
+
+    private final HttpClient client =
+            HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void requestsAreRedirectedToTheInstanceWithTheKey() throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
+            write(splashdam);
+            String bootstrap = splashdam.listen(0);
+            try (StreamsApp one = app("one", bootstrap);
+                    StateServer ofOne = StateServer.start(one, "0");
+                    StreamsApp two = app("two", bootstrap);
+                    StateServer ofTwo = StateServer.start(two, "0")) {
+                one.start();
+                two.start();
+                await().atMost(Duration.ofSeconds(30)).until(() -> redirects(ofOne) > 0 && redirects(ofTwo) > 0);
+                for (StateServer asked : new StateServer[] {ofOne, ofTwo}) {
+                    for (int key = 0; key < KEYS; key++) {
+                        String expected = "{\"key\":\"k" + key + "\",\"value\":\"v" + key + "\"}\n";
+                        String path = "/stores/table/k" + key;
+                        await().untilAsserted(() ->
+                                assertThat(get(client, asked, path).body()).isEqualTo(expected));
+                    }
+                }
+                assertThat(get(client, ofOne, "/stores/table").body()).contains("\"others\":[\"" + ofTwo + "\"]");
+            }
+        }
+    }
+
+    private static void write(Splashdam splashdam) {
+        for (int key = 0; key < KEYS; key++) {
+            byte[] bytes = ("k" + key).getBytes(StandardCharsets.UTF_8);
+            BatchBuilder batch = new BatchBuilder(1 << 10);
+            batch.begin(ByteBuffer.allocate(1 << 10));
+            batch.append(1L, bytes, ("v" + key).getBytes(StandardCharsets.UTF_8));
+            splashdam
+                    .client()
+                    .append("rows", PartitionHash.partition(bytes, 0, bytes.length, PARTITIONS), batch.build());
+        }
+    }
+
+    private StreamsApp app(String name, String bootstrap) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
+        AppConfig config =
+                AppConfig.of("shared").withStateDir(temp.resolve(name)).withCommitIntervalMs(20);
+        return new StreamsApp(builder.build(), config, KafkaCluster.at(bootstrap, Map.of()));
+    }
+
+    private int redirects(StateServer asked) throws Exception {
+        HttpClient alone = HttpClient.newHttpClient();
+        int redirects = 0;
+        for (int key = 0; key < KEYS; key++) {
+            redirects += get(alone, asked, "/stores/table/k" + key).statusCode() == 307 ? 1 : 0;
+        }
+        return redirects;
+    }
+
+    private static HttpResponse<String> get(HttpClient client, StateServer asked, String path) throws Exception {
+        return client.send(
+                HttpRequest.newBuilder(URI.create("http://" + asked + path)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+}

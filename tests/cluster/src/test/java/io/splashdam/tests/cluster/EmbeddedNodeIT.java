@@ -1,0 +1,191 @@
+package io.splashdam.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.app.CommandRun;
+import io.splashdam.broker.NodeBuilder;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalException;
+import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.processor.StateRestoreListener;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The calls of a program with an embedded broker work on the nodes of a cluster, which run in this JVM. */
+class EmbeddedNodeIT {
+    private final String quorum = "1@127.0.0.1:" + NodeProcess.freePort();
+    private final List<String> rebuilds = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void anApplicationKeepsItsStateInAClusterAndMovesToAnotherNode() throws Exception {
+        try (Splashdam single = Splashdam.open(directory.resolve("1"));
+                StreamsApp app = start(single)) {
+            addAndExpect(single, 1);
+        }
+        try (Splashdam first = node(1).quorum(quorum).open();
+                StreamsApp active = start(first)) {
+            addAndExpect(first, 2);
+            try (Splashdam second = node(2).join(first.listen(0)).open();
+                    StreamsApp standby = start(second)) {
+                addAndExpect(second, 3);
+                NodeState.awaitStored(directory.resolve("state-2/sums"));
+                assertThatThrownBy(() -> standby.store("totals").get("a"))
+                        .hasMessageContaining("not active on this node");
+                active.close();
+                addAndExpect(second, 4);
+                assertThat(standby.store("totals").get("a")).isEqualTo(4L);
+            }
+        }
+        assertThat(rebuilds).isEmpty();
+    }
+
+    @Test
+    @Tag("soak")
+    void anApplicationOnSecuredNodesNeedsNoSettings() throws Exception {
+        String first = directory.resolve("1").toString();
+        assertThat(CommandRun.of("secure", "--data", first).exitCode()).isZero();
+        assertThat(CommandRun.of("secure", "--data", directory.resolve("2").toString(), "--from", first)
+                        .exitCode())
+                .isZero();
+
+        anApplicationKeepsItsStateInAClusterAndMovesToAnotherNode();
+    }
+
+    @Test
+    void theClientFollowsLeadersAndCoordinators() {
+        try (Splashdam first = node(1).quorum(quorum).open();
+                Splashdam second = node(2).join(first.listen(0)).open()) {
+            LocalClient client = first.client();
+            second.client().createTopic("numbers", 2, Map.of());
+            assertThat(client.createTopicIfAbsent("numbers", 2, Map.of())).isFalse();
+            int partition =
+                    client.cluster().topic("numbers").assignment().get(0).leader() == 2 ? 0 : 1;
+            Map<TopicPartition, Long> offsets = Map.of(new TopicPartition("numbers", partition), 7L);
+            // The commits are repeated until the coordinator has been elected, and the last one must win.
+            CompletableFuture.allOf(LongStream.rangeClosed(0, 50)
+                            .mapToObj(i -> second.client()
+                                    .groupOffsets()
+                                    .commit("group", Map.of(new TopicPartition("numbers", partition), 57 - i)))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+            assertThat(client.groupOffsets().committed("group").join()).isEqualTo(offsets);
+            assertThat(client.groupOffsets()
+                            .commit("group", offsets)
+                            .thenApply(done -> client.groupOffsets()
+                                    .commit("group", offsets)
+                                    .join()))
+                    .as("a callback can wait for a response on the same connection")
+                    .succeedsWithin(Duration.ofSeconds(30));
+
+            CompletableFuture<Void> failover = CompletableFuture.runAsync(second::close);
+            long count = 0;
+            try (var writer = TopicWriter.of(first, "numbers", Serdes.Long(), Serdes.Long())) {
+                while (count < 10 || !failover.isDone()) {
+                    writer.write(null, count, count);
+                    writer.write(null, count, count);
+                    writer.flush();
+                    count++;
+                }
+            }
+
+            List<Long> read = new ArrayList<>();
+            TopicReader.forEach(first, "numbers", Serdes.Long(), Serdes.Long(), (key, value) -> read.add(value));
+            assertThat(read)
+                    .isEqualTo(LongStream.concat(LongStream.range(0, count), LongStream.range(0, count))
+                            .boxed()
+                            .toList());
+            assertThat(client.groupOffsets().committed("group").join()).isEqualTo(offsets);
+            assertThat(client.offsetForTime("numbers", partition, 5)).isEqualTo(5);
+            assertThat(client.offsetForTime("numbers", partition, count)).isEqualTo(count);
+            assertThat(client.deleteRecordsBefore("numbers", partition, 3).join())
+                    .isEqualTo(3);
+            assertThat(client.beginningOffset("numbers", partition)).isEqualTo(3);
+            assertThatThrownBy(() -> client.reader("numbers", partition, 0).poll(100, 0))
+                    .hasMessageContaining("OFFSET_OUT_OF_RANGE");
+            assertThatThrownBy(() -> client.endOffset("missing", 0)).hasMessageContaining("Create it first");
+            assertThatThrownBy(() -> client.append("numbers", 0, ByteBuffer.allocate(70)))
+                    .isInstanceOf(LocalException.class);
+        }
+    }
+
+    @Test
+    void aNodeStopsWaitingForItsClusterAfterTheTimeout() {
+        NodeBuilder node = node(2).join("127.0.0.1:" + NodeProcess.freePort()).timeout(Duration.ofMillis(50));
+
+        assertThatThrownBy(node::open)
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessageContaining("start the other nodes");
+    }
+
+    private NodeBuilder node(int id) {
+        return Splashdam.node(directory.resolve(String.valueOf(id)))
+                .id(id)
+                .listen("127.0.0.1:" + NodeProcess.freePort())
+                .set("offsets.topic.num.partitions", "4")
+                .set("log.retention.ms", "-1");
+    }
+
+    private StreamsApp start(Splashdam node) {
+        node.client().createTopicIfAbsent("lines", 3, Map.of());
+        node.client().createTopicIfAbsent("sums", 3, Map.of());
+        StreamsBuilder builder = new StreamsBuilder();
+        SumPrograms.addUp(builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String())), "sums");
+        AppConfig config = AppConfig.of("sums")
+                .withStateDir(
+                        directory.resolve("state-" + node.client().cluster().nodeId()))
+                .withStateFlushIntervalMs(200);
+        StreamsApp app = new StreamsApp(
+                builder.build(),
+                config,
+                Embedded.on(node, Map.of("heartbeat.interval.ms", 100, "fetch.max.wait.ms", 20)));
+        app.setGlobalStateRestoreListener(new StateRestoreListener() {
+            @Override
+            public void onRestoreStart(
+                    org.apache.kafka.common.TopicPartition changelog, String store, long from, long to, String reason) {
+                if (!reason.isEmpty() && to > from) {
+                    rebuilds.add(changelog + ": " + reason);
+                }
+            }
+        });
+        app.start();
+        return app;
+    }
+
+    private static void addAndExpect(Splashdam node, long sum) {
+        try (var writer = TopicWriter.of(node, "lines", Serdes.String(), Serdes.String())) {
+            for (char key = 'a'; key <= 'z'; key++) {
+                writer.write(null, key + " 1", System.currentTimeMillis());
+            }
+        }
+        Eventually.holds(
+                "all sums are " + sum,
+                () -> assertThat(TopicReader.latest(node, "sums", Serdes.String(), Serdes.Long())
+                                .values())
+                        .hasSize(26)
+                        .containsOnly(sum));
+    }
+}

@@ -1,0 +1,138 @@
+package io.splashdam.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.app.Main;
+import io.splashdam.tests.cluster.NodeProcess.Roles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Nodes are restarted under load with other addresses, another version, or as a cluster. Clients have default settings. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "The tests use several loopback addresses.")
+class RollingRestartIT extends ClusterFixture {
+    /** Names the directory of an earlier version, which contains {@code bin/splashdam}. */
+    private static final String OLD = "cluster.old.installation";
+
+    @Test
+    void advertisedAddressesCanChange() throws Exception {
+        startThreeNodes(UnaryOperator.identity());
+
+        roll(2, UnaryOperator.identity());
+
+        cluster.awaitQuorum();
+        load.stopAndVerify();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = OLD, matches = ".+")
+    void clusterCanBeUpdatedAndRolledBack() throws Exception {
+        startThreeNodes(RollingRestartIT::withOldVersion);
+        var features =
+                cluster.admin().describeFeatures().featureMetadata().get().finalizedFeatures();
+
+        roll(1, UnaryOperator.identity());
+        assertThat(cluster.admin().describeFeatures().featureMetadata().get().finalizedFeatures())
+                .isEqualTo(features);
+        roll(1, RollingRestartIT::withOldVersion);
+
+        load.stopAndVerify();
+    }
+
+    /** The single node runs the earlier version, if there is one. */
+    @Test
+    void killedSingleNodeGrowsIntoAClusterThatSurvivesIt() throws Exception {
+        // With seven partitions, format 1 stored most keys with a negative hash code elsewhere.
+        NodeProcess first = cluster.add(
+                        1,
+                        Product.SPLASHDAM,
+                        Roles.BOTH,
+                        "offsets.topic.num.partitions=7",
+                        "transaction.state.log.num.partitions=7")
+                .node(1);
+        first.runAt(
+                ip(1, 1),
+                command -> System.getProperty(OLD) == null
+                        ? withClusterFlags(command)
+                        : withOldVersion(withClusterFlags(command)));
+        // A client that has not refreshed its metadata knows no other broker than the first.
+        cluster.useDefaultClients(first.address() + "," + ip(1, 2) + ":9092");
+        cluster.start();
+        startLoad();
+
+        first.kill().join();
+        first.runAt(ip(1, 1), command -> withClusterFlags(command, "--quorum=1@" + first.controllerAddress()));
+        cluster.start();
+        load.awaitProgress();
+        for (NodeProcess node :
+                cluster.add(2, Product.SPLASHDAM, Roles.BOTH).brokers().subList(1, 3)) {
+            node.listenOn(9092);
+            node.runAt(
+                    ip(1, node.id()),
+                    command -> withClusterFlags(
+                            command,
+                            "--join=" + first.address(),
+                            "--quorum=" + node.id() + "@" + node.controllerAddress()));
+        }
+        cluster.start();
+        output("reassign --replication-factor 3");
+        output("configs --alter --entity-type brokers --entity-default --add-config min.insync.replicas=2");
+        load.awaitProgress();
+        first.kill().join();
+
+        load.awaitProgress();
+        cluster.start();
+        load.stopAndVerify();
+    }
+
+    private void startThreeNodes(UnaryOperator<List<String>> version) throws Exception {
+        cluster.add(3, Product.SPLASHDAM, Roles.BOTH);
+        cluster.brokers().forEach(node -> place(node, 2, version));
+        String laterAddresses = cluster.bootstrap();
+        cluster.brokers().forEach(node -> place(node, 1, version));
+        // Clients need one address that outlasts the change, as a load balancer would provide.
+        cluster.useDefaultClients(cluster.bootstrap() + "," + laterAddresses);
+        cluster.start();
+        startLoad();
+    }
+
+    private void roll(int network, UnaryOperator<List<String>> version) throws Exception {
+        new RollingRestart(cluster, load, Duration.ZERO).run(node -> {
+            place(node, network, version);
+            node.launch();
+            return ip(network, node.id());
+        });
+    }
+
+    private static void place(NodeProcess node, int network, UnaryOperator<List<String>> version) {
+        String ip = ip(network, node.id());
+        node.runAt(
+                ip,
+                command -> version.apply(Stream.concat(
+                                command.stream(), Stream.of("--console=" + ip + ":" + RollingRestart.CONSOLE_PORT))
+                        .toList()));
+    }
+
+    private static String ip(int network, int nodeId) {
+        return "127.29." + network + "." + nodeId;
+    }
+
+    private static List<String> withClusterFlags(List<String> command, String... flags) {
+        return Stream.concat(command.stream().filter(word -> !word.startsWith("--quorum")), Stream.of(flags))
+                .toList();
+    }
+
+    private static List<String> withOldVersion(List<String> command) {
+        return Stream.concat(
+                        Stream.of(Path.of(System.getProperty(OLD), "bin", "splashdam")
+                                .toString()),
+                        command.stream().skip(command.indexOf(Main.class.getName()) + 1L))
+                .toList();
+    }
+}

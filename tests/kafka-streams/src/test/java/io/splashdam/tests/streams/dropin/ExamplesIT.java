@@ -1,0 +1,131 @@
+package io.splashdam.tests.streams.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.KafkaProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+
+/** Runs the programs of {@code kafka-streams-examples}, which Apache has compiled. */
+class ExamplesIT {
+    /** The address that the programs contain. It is the only thing that is changed in their class files. */
+    private static final String ADDRESS = "localhost:9092";
+
+    /**
+     * How often a program is started that ends by itself after five seconds, whether it has finished its work or not.
+     */
+    private static final int MAX_STARTS = 10;
+
+    @TempDir
+    Path temp;
+
+    @ParameterizedTest
+    @EnumSource(names = {"WORD_COUNT", "PAGE_VIEW_TYPED"})
+    void runsOnSplashdam(Example example) throws Exception {
+        onSplashdam(example, Library.SPLASHDAM);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"WORD_COUNT", "PAGE_VIEW_TYPED"})
+    void alsoRunsOnSplashdam(Example example) throws Exception {
+        onSplashdam(example, Library.SPLASHDAM);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest
+    @EnumSource
+    void hasTheSameOutputWithKafkaStreams(Example example) throws Exception {
+        onSplashdam(example, Library.APACHE);
+    }
+
+    @Tag("soak")
+    @Test
+    void allRunOnApacheKafka() throws Exception {
+        assumeThat(KafkaProcess.JARS)
+                .as("Kafka's jars; -Psoak -am fetches them")
+                .matches(Files::isDirectory);
+        try (KafkaProcess kafka = KafkaProcess.start(Files.createDirectories(temp.resolve("kafka")))) {
+            for (Example example : Example.values()) {
+                run(example, Library.SPLASHDAM, new Topics(kafka.bootstrap()));
+            }
+        }
+    }
+
+    @Test
+    void refusesToRunBesideApachesJar() throws Exception {
+        List<Path> classPath = new ArrayList<>(Library.SPLASHDAM.classPath());
+        classPath.addAll(Library.APACHE.jars());
+
+        try (Program program = new Program(classPath, temp, Example.PIPE.mainClass)) {
+            assertThat(program.awaitEnd()).isNotZero();
+            assertThat(program.output()).contains("exclude org.apache.kafka:kafka-streams");
+        }
+    }
+
+    private void onSplashdam(Example example, Library library) throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            run(example, library, new Topics(splashdam.listen(0)));
+        }
+    }
+
+    private void run(Example example, Library library, Topics topics) throws Exception {
+        Path directory = temp.resolve(example.name());
+        List<String> names = Stream.concat(
+                        example.input.stream().map(ProducerRecord::topic), Stream.of(example.outputTopic))
+                .distinct()
+                .toList();
+        topics.create(names);
+        topics.write(example.input);
+        List<Path> classPath = new ArrayList<>(library.classPath());
+        classPath.add(0, withAddress(example, topics.bootstrap(), directory.resolve("classes")));
+        for (int start = 1; start <= MAX_STARTS; start++) {
+            try (Program program = new Program(classPath, directory, example.mainClass)) {
+                List<String> output = topics.read(example.outputTopic, example.output.size(), program);
+                if (output.size() >= example.output.size()
+                        || example != Example.PAGE_VIEW_UNTYPED
+                        || start == MAX_STARTS) {
+                    assertThat(output)
+                            .as("%s, whose log is:%n%s", example, program.output())
+                            .isEqualTo(example.output);
+                    break;
+                }
+            }
+        }
+        topics.delete(names);
+    }
+
+    private static Path withAddress(Example example, String bootstrap, Path classes) throws IOException {
+        ClassWriter writer = new ClassWriter(0);
+        Remapper address = new Remapper(Opcodes.ASM9) {
+            @Override
+            public Object mapValue(Object constant) {
+                return ADDRESS.equals(constant) ? bootstrap : constant;
+            }
+        };
+        new ClassReader(example.mainClass).accept(new ClassRemapper(writer, address), 0);
+        Path file = classes.resolve(example.mainClass.replace('.', '/') + ".class");
+        Files.createDirectories(file.getParent());
+        Files.write(file, writer.toByteArray());
+        return classes;
+    }
+}

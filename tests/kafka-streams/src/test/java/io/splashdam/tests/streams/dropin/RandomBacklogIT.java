@@ -1,0 +1,248 @@
+package io.splashdam.tests.streams.dropin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.utils.Utils;
+import org.example.dropin.random.Backlog;
+import org.example.dropin.random.BacklogRuns;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Starts random topologies behind a backlog on a broker, and compares the calls of their functions, their outputs and
+ * their stores with those of Kafka Streams, as far as it defines them. {@link RandomTopologiesIT} does the same in
+ * the test drivers.
+ *
+ * <p>{@code -Drandom.first=N} sets the first seed and {@code -Drandom.seeds=N} their number.
+ */
+class RandomBacklogIT {
+    /** A run mostly waits for rebalances, fetches and commits. */
+    private static final int SEEDS_IN_FLIGHT = 3 * Runtime.getRuntime().availableProcessors();
+
+    private static final Map<String, String> CLIENT_SETTINGS = Map.of(
+            "fetch.max.wait.ms", "20",
+            "retry.backoff.ms", "10",
+            "linger.ms", "1",
+            "metric.reporters", "",
+            "enable.metrics.push", "false");
+
+    /** Kafka Streams otherwise looks for closed windows once per second of the wall clock. */
+    private static final Map<String, String> APACHE_SETTINGS = Map.of(
+            "__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", "0",
+            "__emit.interval.ms.kstreams.windowed.aggregation__", "0",
+            "commit.interval.ms", "20",
+            "poll.ms", "20");
+
+    private final URLClassLoader relocated;
+    private final ClassLoader ownApi = new OwnApiLoader();
+    private final Set<Long> invalidSeeds = new ConcurrentSkipListSet<>();
+
+    @TempDir
+    Path state;
+
+    /** The ways to run a topology. */
+    private enum Mode {
+        APACHE,
+        RELOCATED_OVER_TCP,
+        EMBEDDED_WITH_TOPICS,
+        EMBEDDED_WITH_LOCAL_EXCHANGE
+    }
+
+    RandomBacklogIT() throws Exception {
+        relocated = Library.SPLASHDAM.loader();
+    }
+
+    @AfterEach
+    void closeLoader() throws Exception {
+        relocated.close();
+    }
+
+    @Test
+    void someDozenSeedsHaveTheSameResults() throws Exception {
+        compareSeeds(24);
+    }
+
+    @Test
+    @Tag("soak")
+    void thousandsOfSeedsHaveTheSameResults() throws Exception {
+        compareSeeds(2000);
+    }
+
+    private void compareSeeds(int defaultCount) throws Exception {
+        long first = Long.getLong("random.first", 0);
+        int count = Integer.getInteger("random.seeds", defaultCount);
+        List<Callable<List<Mode>>> seeds = new ArrayList<>();
+        for (long seed = first; seed < first + count; seed++) {
+            long each = seed;
+            seeds.add(() -> compare(each));
+        }
+        Map<Mode, List<Long>> failed = new EnumMap<>(Mode.class);
+        ExecutorService threads = Executors.newFixedThreadPool(SEEDS_IN_FLIGHT);
+        try {
+            long seed = first;
+            for (Future<List<Mode>> result : threads.invokeAll(seeds)) {
+                for (Mode mode : result.get()) {
+                    failed.computeIfAbsent(mode, any -> new ArrayList<>()).add(seed);
+                }
+                seed++;
+            }
+        } finally {
+            threads.shutdown();
+        }
+
+        System.out.println(count + " seeds from " + first + "; Kafka Streams rejects " + invalidSeeds);
+        assertThat(failed)
+                .as("the seeds that differ; to repeat one: " + command("SEED"))
+                .isEmpty();
+        assertThat(invalidSeeds).as("the seeds with an invalid topology").hasSizeLessThanOrEqualTo(count / 20);
+    }
+
+    /** Returns the modes that fail, and prints why. Kafka Streams must not fail either: it uses our broker. */
+    private List<Mode> compare(long seed) throws Exception {
+        if (BacklogRuns.isInvalid(seed)) {
+            invalidSeeds.add(seed);
+            return modesThatAccept(seed);
+        }
+        Backlog backlog;
+        Map<String, List<String>> expected;
+        try {
+            backlog = new Backlog(seed);
+            expected = run(Mode.APACHE, seed, backlog);
+        } catch (Exception e) {
+            System.out.println("Kafka Streams cannot run seed " + seed + ": " + stackTrace(e));
+            return List.of(Mode.APACHE);
+        }
+        List<Mode> failed = new ArrayList<>();
+        StringBuilder report = new StringBuilder();
+        for (Mode mode :
+                List.of(Mode.RELOCATED_OVER_TCP, Mode.EMBEDDED_WITH_TOPICS, Mode.EMBEDDED_WITH_LOCAL_EXCHANGE)) {
+            String difference;
+            try {
+                difference = difference(expected, run(mode, seed, backlog));
+            } catch (Exception e) {
+                difference = stackTrace(e);
+            }
+            if (!difference.isEmpty()) {
+                failed.add(mode);
+                report.append("\n" + mode + " " + settings(mode, seed) + "\n" + difference);
+            }
+        }
+        if (!failed.isEmpty()) {
+            System.out.println("Seed " + seed + " differs. Repeat it with: " + command(seed) + "\n" + backlog + report);
+        }
+        return failed;
+    }
+
+    private List<Mode> modesThatAccept(long seed) throws Exception {
+        List<Mode> modes = new ArrayList<>();
+        for (Mode mode : List.of(Mode.RELOCATED_OVER_TCP, Mode.EMBEDDED_WITH_TOPICS)) {
+            ClassLoader loader = mode == Mode.RELOCATED_OVER_TCP ? relocated : ownApi;
+            Method isInvalid = loader.loadClass(BacklogRuns.class.getName()).getMethod("isInvalid", long.class);
+            if (!(boolean) Library.invoke(loader, isInvalid, seed)) {
+                System.out.println(mode + " accepts the topology of seed " + seed + ", which Kafka Streams rejects.");
+                modes.add(mode);
+            }
+        }
+        return modes;
+    }
+
+    private static String command(Object seed) {
+        return "mvn -Dfast -pl tests/kafka-streams -am verify -Dtest=RandomBacklogIT"
+                + " -Drandom.seeds=1 -Drandom.first=" + seed;
+    }
+
+    private Map<String, List<String>> run(Mode mode, long seed, Backlog backlog) throws Exception {
+        Path directory = state.resolve(seed + "-" + mode);
+        Map<String, String> settings = new HashMap<>(settings(mode, seed));
+        settings.put("state.dir", directory.toString());
+        try (BacklogBroker broker = new BacklogBroker(backlog, seed % 2 == 0 ? 10 : 5000)) {
+            BooleanSupplier isConsumed = broker::isConsumed;
+            Map<String, List<String>> results;
+            if (mode == Mode.APACHE || mode == Mode.RELOCATED_OVER_TCP) {
+                settings.putAll(CLIENT_SETTINGS);
+                settings.put("bootstrap.servers", broker.splashdam.listen(0));
+                ClassLoader loader = mode == Mode.APACHE ? getClass().getClassLoader() : relocated;
+                Method overTcp = loader.loadClass(BacklogRuns.class.getName())
+                        .getMethod("overTcp", long.class, Map.class, BooleanSupplier.class);
+                results = invoke(overTcp, seed, settings, isConsumed);
+            } else {
+                Method embedded = ownApi.loadClass(BacklogRuns.InProcess.class.getName())
+                        .getMethod("embedded", long.class, Map.class, BooleanSupplier.class, Splashdam.class);
+                results = invoke(embedded, seed, settings, isConsumed, broker.splashdam);
+            }
+            results.putAll(backlog.outputs(broker::read));
+            return results;
+        } finally {
+            Utils.delete(directory.toFile());
+        }
+    }
+
+    /** Chooses settings that must not change a result. */
+    private static Map<String, String> settings(Mode mode, long seed) {
+        if (mode == Mode.APACHE) {
+            return APACHE_SETTINGS;
+        }
+        SplittableRandom random = new SplittableRandom(seed * Mode.values().length + mode.ordinal());
+        Map<String, String> settings = new HashMap<>();
+        settings.put("processing.guarantee", random.nextBoolean() ? "exactly_once_v2" : "at_least_once");
+        settings.put("commit.interval.ms", random.nextBoolean() ? "1" : "30");
+        if (mode == Mode.EMBEDDED_WITH_LOCAL_EXCHANGE) {
+            settings.put("exchange", "local");
+            settings.put("num.stream.threads", random.nextBoolean() ? "1" : "4");
+        } else if (mode == Mode.EMBEDDED_WITH_TOPICS) {
+            settings.put("exchange", "topic");
+        } else if (random.nextBoolean()) {
+            // Fetches and polls then return only a part of the backlog.
+            settings.put("max.partition.fetch.bytes", "500");
+            settings.put("max.poll.records", "25");
+        }
+        return settings;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, List<String>> invoke(Method method, Object... arguments) throws Exception {
+        return (Map<String, List<String>>)
+                Library.invoke(method.getDeclaringClass().getClassLoader(), method, arguments);
+    }
+
+    /** Describes the first list that differs, and names the others. The text is empty if all are equal. */
+    private static String difference(Map<String, List<String>> expected, Map<String, List<String>> found) {
+        List<String> names = expected.keySet().stream()
+                .filter(name -> !expected.get(name).equals(found.get(name)))
+                .toList();
+        if (names.isEmpty()) {
+            return "";
+        }
+        String first = names.get(0);
+        return names + "\n" + Transcripts.difference(expected.get(first), found.getOrDefault(first, List.of()));
+    }
+
+    private static String stackTrace(Exception thrown) {
+        StringWriter text = new StringWriter();
+        (thrown instanceof InvocationTargetException ? thrown.getCause() : thrown)
+                .printStackTrace(new PrintWriter(text));
+        return text.toString();
+    }
+}
