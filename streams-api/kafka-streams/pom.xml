@@ -56,6 +56,8 @@
                   <artifact>io.splashdam:splashdam-streams-api</artifact>
                   <excludes>
                     <exclude>META-INF/**</exclude>
+                    <exclude>io/splashdam/streams/engine/topology/ArtifactProfile.class</exclude>
+                    <exclude>io/splashdam/streams/engine/topology/ArtifactProfile.java</exclude>
                     <exclude>io/splashdam/streams/embedded/**</exclude>
                     <exclude>io/splashdam/streams/picture/**</exclude>
                     <exclude>io/splashdam/streams/http/**</exclude>

@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.errors.DefaultProductionExceptionHandler;
 import io.splashdam.streams.errors.LogAndFailExceptionHandler;
@@ -35,7 +36,7 @@ final class SettingTypes {
         define("built.in.metrics.version", Type.STRING, "latest", ValidString.in(SettingNames.METRICS_LATEST));
         define("cache.max.bytes.buffering", Type.LONG, 10485760L, atLeast(0));
         define("client.id", Type.STRING, "");
-        define("commit.interval.ms", Type.LONG, Artifact.DEFAULTS.commitIntervalMs(), atLeast(0));
+        define("commit.interval.ms", Type.LONG, Profile.ACTIVE.commitIntervalMs(), atLeast(0));
         define("config.providers", Type.LIST, "", list(true));
         define("connections.max.idle.ms", Type.LONG, 540000L);
         define("default.client.supplier", Type.CLASS, DefaultKafkaClientSupplier.class);
@@ -82,7 +83,7 @@ final class SettingTypes {
         define(
                 "processing.guarantee",
                 Type.STRING,
-                Artifact.DEFAULTS.guarantee(),
+                Profile.ACTIVE.guarantee(),
                 ValidString.in("at_least_once", "exactly_once_v2"));
         define("processor.wrapper.class", Type.CLASS, NoOpProcessorWrapper.class);
         define("production.exception.handler", Type.CLASS, DefaultProductionExceptionHandler.class);
@@ -115,7 +116,7 @@ final class SettingTypes {
         define("state.cleanup.delay.ms", Type.LONG, 600000L);
         define("state.cleanup.dir.max.age.ms", Type.LONG, -1L);
         define("state.dir", Type.STRING, AppConfig.of("any").stateDir().toString());
-        define("statestore.cache.max.bytes", Type.LONG, Artifact.DEFAULTS.cacheBytes(), atLeast(0));
+        define("statestore.cache.max.bytes", Type.LONG, Profile.ACTIVE.cacheBytes(), atLeast(0));
         define("statestore.uncommitted.max.bytes", Type.LONG, 67108864L, atLeast(-1));
         define("task.assignor.class", Type.STRING, null);
         define("task.timeout.ms", Type.LONG, 300000L, atLeast(0));

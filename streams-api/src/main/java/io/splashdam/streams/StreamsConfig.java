@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.engine.kafka.ClientConfigs;
 import io.splashdam.streams.engine.stores.QuerySettings;
@@ -47,7 +48,7 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
         Map<String, Object> changed = new HashMap<>();
         if (EXACTLY_ONCE_V2.equals(parsedValues.get(PROCESSING_GUARANTEE_CONFIG))
                 && !originals().containsKey(COMMIT_INTERVAL_MS_CONFIG)) {
-            changed.put(COMMIT_INTERVAL_MS_CONFIG, Artifact.EXACTLY_ONCE_COMMIT_INTERVAL_MS);
+            changed.put(COMMIT_INTERVAL_MS_CONFIG, Profile.EXACTLY_ONCE_COMMIT_INTERVAL_MS);
         }
         if (originals().containsKey(RECONNECT_BACKOFF_MS_CONFIG)
                 && !originals().containsKey(RECONNECT_BACKOFF_MAX_MS_CONFIG)) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -90,7 +91,7 @@ public class TopologyTestDriver implements Closeable {
 
     /** Kafka's default has this length, which counts for the limit of bytes in {@code suppress}. */
     private static final String APPLICATION =
-            Artifact.IS_RELOCATED ? "dummy-topology-test-driver-app-id-1000000000" : "test";
+            Profile.isKafkaStreams() ? "dummy-topology-test-driver-app-id-1000000000" : "test";
 
     private final EngineConfig config;
     private final @Nullable TimestampExtractor defaultExtractor;
@@ -111,7 +112,7 @@ public class TopologyTestDriver implements Closeable {
 
     /** Creates a driver whose wall clock starts at 0, or at the current time in {@code kafka-streams-test-utils}. */
     public TopologyTestDriver(Topology topology) {
-        this(topology, Artifact.IS_RELOCATED ? null : Instant.EPOCH);
+        this(topology, Profile.isKafkaStreams() ? null : Instant.EPOCH);
     }
 
     /**
@@ -213,7 +214,7 @@ public class TopologyTestDriver implements Closeable {
             @Nullable TimestampExtractor defaultExtractor,
             long initialMs) {
         boolean isOneTask =
-                Artifact.IS_RELOCATED && WatermarkedSubTopologies.of(topology).isEmpty();
+                Profile.isKafkaStreams() && WatermarkedSubTopologies.of(topology).isEmpty();
         ProcessorTopology formatted =
                 TableFormats.apply(topology, config.serdes().appConfigs());
         this.topology = isOneTask ? patterns.replacePatterns(formatted.merged()) : formatted;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.kafka.ClientVersion;
-import io.splashdam.streams.engine.topology.Relocation;
 import io.splashdam.streams.errors.StreamsException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,17 +14,6 @@ import java.util.Properties;
  * which the API has the package names of Kafka Streams.
  */
 public final class Artifact {
-    /** True if the API has been relocated to the package names of Kafka Streams. */
-    public static final boolean IS_RELOCATED = Relocation.IS_RELOCATED;
-
-    /** The default of {@code commit.interval.ms} for exactly-once processing. */
-    public static final long EXACTLY_ONCE_COMMIT_INTERVAL_MS = 100;
-
-    /** The defaults of this artifact. The relocated one has those of Kafka Streams. */
-    public static final Defaults DEFAULTS = IS_RELOCATED
-            ? new Defaults("at_least_once", 30_000, 10L << 20)
-            : new Defaults("exactly_once_v2", EXACTLY_ONCE_COMMIT_INTERVAL_MS, 16L << 20);
-
     /** The version of Kafka Streams whose API is implemented. */
     static final String API_VERSION = "4.4.0";
 
@@ -34,9 +23,6 @@ public final class Artifact {
     private static final String MARKER = "splashdam.version";
 
     private Artifact() {}
-
-    /** Holds the defaults that differ between the artifacts. */
-    public record Defaults(String guarantee, long commitIntervalMs, long cacheBytes) {}
 
     /**
      * Checks that the other libraries on the class path are compatible.
@@ -48,7 +34,7 @@ public final class Artifact {
         if (!ClientVersion.IS_SUPPORTED) {
             throw new StreamsException("The version of kafka-clients is too old; expected 3.9 or newer");
         }
-        if (!IS_RELOCATED) {
+        if (!Profile.isKafkaStreams()) {
             return;
         }
         try {

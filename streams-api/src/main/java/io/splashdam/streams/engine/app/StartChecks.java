@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.EngineConfig;
@@ -54,7 +55,7 @@ final class StartChecks {
 
     /** Applications for Kafka Streams may rely on the automatic creation of the topics that they write. */
     private static boolean isMissing(String topic, LogClient logClient) {
-        return logClient.partitionCount(topic) < 0 && !(Artifact.IS_RELOCATED && logClient.autoCreate(topic));
+        return logClient.partitionCount(topic) < 0 && !(Profile.isKafkaStreams() && logClient.autoCreate(topic));
     }
 
     private static void checkDeadLetters(AppConfig config, LogClient logClient) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.config.NearestKey;
 import io.splashdam.broker.config.NumericSetting;
 import io.splashdam.streams.AppConfig;
@@ -132,7 +133,7 @@ public final class StreamsSettings {
         settings.forEach((name, value) -> all.put(name.toString(), value));
         all.putAll(overrides);
         all.values().removeIf(Objects::isNull);
-        return new StreamsSettings(Artifact.IS_RELOCATED ? CompatibleSettings.checked(all) : all);
+        return new StreamsSettings(Profile.isKafkaStreams() ? CompatibleSettings.checked(all) : all);
     }
 
     public AppConfig config() {
@@ -148,8 +149,8 @@ public final class StreamsSettings {
         long commitIntervalMs = number(
                 "commit.interval.ms",
                 guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                        ? Artifact.EXACTLY_ONCE_COMMIT_INTERVAL_MS
-                        : Artifact.DEFAULTS.commitIntervalMs());
+                        ? Profile.EXACTLY_ONCE_COMMIT_INTERVAL_MS
+                        : Profile.ACTIVE.commitIntervalMs());
         TimestampExtractor extractor =
                 HandlerSettings.timestampExtractor(settings.get("default.timestamp.extractor"), asGiven);
         return new AppConfig(
@@ -159,7 +160,7 @@ public final class StreamsSettings {
                 guarantee,
                 commitIntervalMs,
                 number("commit.idle.interval.ms", number("commit.interval.ms", byDefault.idleCommitIntervalMs())),
-                bytes("statestore.cache.max.bytes", bytes("cache.max.bytes.buffering", Artifact.DEFAULTS.cacheBytes())),
+                bytes("statestore.cache.max.bytes", bytes("cache.max.bytes.buffering", Profile.ACTIVE.cacheBytes())),
                 bytes("commit.max.bytes", byDefault.maxCommitBytes()),
                 bytes("state.memory", byDefault.stateMemoryBytes()),
                 number("state.flush.interval.ms", byDefault.stateFlushIntervalMs()),
@@ -181,7 +182,7 @@ public final class StreamsSettings {
             log.warn("{} has no effect here", key);
         } else if (!KNOWN.contains(key) && !key.startsWith(StreamsConfig.TOPIC_PREFIX)) {
             String nearest = NearestKey.find(key, KNOWN, Math.min(MISTYPED_BELOW, key.length() / 3));
-            if (nearest != null && Artifact.IS_RELOCATED) {
+            if (nearest != null && Profile.isKafkaStreams()) {
                 // Kafka Streams accepts every name.
                 log.warn("{} is not a setting; did you mean {}?", key, nearest);
             } else if (nearest != null) {
@@ -199,7 +200,7 @@ public final class StreamsSettings {
                     case "local" -> Exchange.LOCAL;
                     case "topic" -> Exchange.TOPIC;
                     default -> {
-                        if (!Artifact.IS_RELOCATED) {
+                        if (!Profile.isKafkaStreams()) {
                             throw new IllegalArgumentException("exchange=" + text + ": expected local or topic");
                         }
                         // Kafka Streams does not have this setting, so the name may be the application's own.
@@ -234,7 +235,7 @@ public final class StreamsSettings {
     }
 
     private ProcessingGuarantee guarantee(String key) {
-        String text = settings.getOrDefault(key, Artifact.DEFAULTS.guarantee());
+        String text = settings.getOrDefault(key, Profile.ACTIVE.guarantee());
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "exactly_once", "exactly_once_v2" -> ProcessingGuarantee.EXACTLY_ONCE;
             case "at_least_once" -> ProcessingGuarantee.AT_LEAST_ONCE;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.StreamsConfig;
@@ -17,7 +18,6 @@ import io.splashdam.streams.engine.stores.AddedStore;
 import io.splashdam.streams.engine.topology.EditableGraph;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.Relocation;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -311,7 +311,7 @@ public final class Graph {
      * write the same bytes, and therefore gets null.
      */
     <T> @Nullable Serde<T> inherited(@Nullable Serde<T> serde) {
-        if (Relocation.IS_RELOCATED || serde == null) {
+        if (Profile.isKafkaStreams() || serde == null) {
             return null;
         }
         // A sink partitions windowed keys by a part of their bytes, so their serde cannot be replaced later.

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
-import io.splashdam.streams.engine.topology.Relocation;
 import io.splashdam.streams.state.ReadOnlyVersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedRecord;
@@ -36,7 +36,7 @@ public final class VersionedViews {
 
     /** Kafka Streams reports the end of a version only to queries, and {@code equals} compares it. */
     private static <V> @Nullable VersionedRecord<V> forProcessor(@Nullable VersionedRecord<V> found) {
-        return found != null && Relocation.IS_RELOCATED
+        return found != null && Profile.isKafkaStreams()
                 ? new VersionedRecord<>(found.value(), found.timestamp())
                 : found;
     }
