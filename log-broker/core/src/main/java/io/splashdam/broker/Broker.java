@@ -150,9 +150,6 @@ public final class Broker implements AutoCloseable {
         coordinators = closeOnShutdown(createCoordinators(loaded.peers(), random));
         LocalStorage storage = new LocalStorage(directory, partitions, ring, this.config, monitoring.topics());
         mode.start(storage, image, this::publish, groups()::onTopicDeleted, coordinators);
-        if (directory.hadMisplacedKeys()) {
-            new KeyMigration(storage, image, clock.millis()).run();
-        }
         coordinators.start(this::readClocks);
         Peers peers = loaded.peers();
         clusterClient = peers == null

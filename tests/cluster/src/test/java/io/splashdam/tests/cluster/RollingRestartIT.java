@@ -48,7 +48,7 @@ class RollingRestartIT extends ClusterFixture {
     /** The single node runs the earlier version, if there is one. */
     @Test
     void killedSingleNodeGrowsIntoAClusterThatSurvivesIt() throws Exception {
-        // With seven partitions, format 1 stored most keys with a negative hash code elsewhere.
+        // With seven partitions, a hash that differs from Kafka's would store most keys elsewhere.
         NodeProcess first = cluster.add(
                         1,
                         Product.SPLASHDAM,

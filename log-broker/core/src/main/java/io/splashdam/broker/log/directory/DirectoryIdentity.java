@@ -19,17 +19,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
  * before all other files.
- *
- * @param hasMisplacedKeys whether the internal topics may still have keys where a single node of format 1 stored them
  */
-record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated, boolean hasMisplacedKeys) {
+record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated) {
     static final String FILE = "splashdam.properties";
 
-    /** Since format 2, a single node hashes group ids and transactional ids like Kafka (ADR 24). */
+    /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
     private static final int FORMAT = 2;
-
-    /** Clusters have always used Kafka's hash. Their format is unchanged, so that an update can be rolled back. */
-    private static final int CLUSTER_FORMAT = 1;
 
     /** A file that Apache Kafka writes to each of its data directories. */
     private static final String OF_KAFKA = "meta.properties";
@@ -62,20 +57,15 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         if (clusterId == null) {
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
-        return new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated(), false)
-                .write(disk);
+        return new DirectoryIdentity(clusterId, config.nodeId(), random.nextLong(), config.isReplicated()).write(disk);
     }
 
     private DirectoryIdentity replicated() {
-        return new DirectoryIdentity(clusterId, nodeId, journalId, true, hasMisplacedKeys);
-    }
-
-    DirectoryIdentity withMisplacedKeys(boolean isSet) {
-        return new DirectoryIdentity(clusterId, nodeId, journalId, isReplicated, isSet);
+        return new DirectoryIdentity(clusterId, nodeId, journalId, true);
     }
 
     /** Replaces the file, and returns this object. */
-    DirectoryIdentity write(Disk disk) throws IOException {
+    private DirectoryIdentity write(Disk disk) throws IOException {
         LogFiles.replace(disk, FILE, ByteBuffer.wrap(text().getBytes(StandardCharsets.UTF_8)));
         disk.forceDirectory("");
         return this;
@@ -83,9 +73,9 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
 
     private String text() {
         return "# Identifies the owner of this data directory. Do not edit.\n"
-                + "format.version=" + (isReplicated ? CLUSTER_FORMAT : FORMAT) + "\ncluster.id=" + clusterId
+                + "format.version=" + FORMAT + "\ncluster.id=" + clusterId
                 + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n"
-                + (isReplicated ? "replicated=true\n" : "") + (hasMisplacedKeys ? "misplaced.keys=true\n" : "");
+                + (isReplicated ? "replicated=true\n" : "");
     }
 
     private static DirectoryIdentity read(Disk disk, String text, LogDirectoryConfig config) throws IOException {
@@ -96,6 +86,11 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
             throw new DirectoryUnusableException(
                     "data=" + disk + " has format.version=" + format + ", and this version of Splashdam reads up to "
                             + FORMAT + ": use the newer version that wrote it, or another directory");
+        }
+        // The key marks a directory whose conversion from format 1 was interrupted.
+        if (format < FORMAT || properties.containsKey("misplaced.keys")) {
+            throw new DirectoryUnusableException("data=" + disk + " has data of format.version=1, which no release"
+                    + " of Splashdam reads: use the build that wrote it, or another directory");
         }
         int nodeId = (int) number(properties, "node.id");
         if (nodeId != config.nodeId()) {
@@ -114,9 +109,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
             throw new DirectoryUnusableException("data=" + disk + " holds replicas of cluster.id=" + clusterId
                     + ", which a single node cannot serve: choose another directory");
         }
-        boolean hasMisplacedKeys = (format == 1 && !isReplicated) || properties.containsKey("misplaced.keys");
-        return new DirectoryIdentity(
-                clusterId, nodeId, number(properties, "journal.id"), isReplicated, hasMisplacedKeys);
+        return new DirectoryIdentity(clusterId, nodeId, number(properties, "journal.id"), isReplicated);
     }
 
     private static long number(Properties properties, String key) throws CorruptLogException {

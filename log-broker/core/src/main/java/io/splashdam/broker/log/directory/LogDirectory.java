@@ -165,16 +165,6 @@ public final class LogDirectory implements AutoCloseable {
         return identity.nodeId();
     }
 
-    /** Returns whether the internal topics could have keys in the wrong partitions when the directory was opened (ADR 24). */
-    public boolean hadMisplacedKeys() {
-        return identity.hasMisplacedKeys();
-    }
-
-    /** Stores whether keys still have to be moved. Versions that only read format 1 refuse the directory afterwards. */
-    public void storeMisplacedKeys(boolean areLeft) throws IOException {
-        identity.withMisplacedKeys(areLeft).write(disk);
-    }
-
     /** Returns the file system of the directory. */
     public Disk disk() {
         return disk;

@@ -126,6 +126,19 @@ class FaultTest {
     }
 
     @Test
+    void aDirectoryWithAnUnreleasedFormatIsRejected() throws IOException {
+        new LogFixture(new FileDisk(root), LogFixture.FSYNC).directory.close();
+        Path identity = root.resolve("splashdam.properties");
+        String current = Files.readString(identity);
+        for (String format : List.of("format.version=1", "format.version=2\nmisplaced.keys=true")) {
+            Files.writeString(identity, current.replace("format.version=2", format));
+            assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
+                    .isInstanceOf(DirectoryUnusableException.class)
+                    .hasMessageContaining("format.version=1");
+        }
+    }
+
+    @Test
     void aLogDirectoryOfAnotherTopicIsNotUsed() throws IOException {
         new LogFixture(new FileDisk(root), LogFixture.FSYNC).directory.close();
         LogDirectory directory = LogDirectory.open(
