@@ -8,8 +8,7 @@ import java.io.IOException;
  * @param file the attributes that the file had when it was read
  * @param position the byte after the last record, in the decompressed content
  * @param line the next line, counted from 1
- * @param fingerprint the fingerprint of the stored bytes before {@code position}, or of all bytes of a gzip file; it is empty in
- *     the offsets of earlier versions
+ * @param fingerprint the fingerprint of the stored bytes before {@code position}, or of all bytes of a gzip file
  */
 record InboxPosition(Stamp file, long position, long line, Fingerprint fingerprint, State state) {
     enum State {
@@ -27,25 +26,21 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
         }
     }
 
-    /** Parses the result of {@link #toString}, or of the earlier version without fingerprints. */
+    /** Parses the result of {@link #toString}. */
     static InboxPosition parse(String text) throws IOException {
         String[] words = text.split(" ", -1);
         try {
             Stamp file = new Stamp(Long.parseLong(words[1]), Long.parseLong(words[3]), Long.parseLong(words[5]));
-            if (words.length == 7) {
-                State state = words[6].equals("bad") ? State.BAD : State.DONE;
-                return new InboxPosition(file, file.size(), 1, Fingerprint.EMPTY, state);
-            }
             return new InboxPosition(
                     file,
                     Long.parseLong(words[7]),
                     Long.parseLong(words[9]),
-                    words.length == 10 ? Fingerprint.EMPTY : Fingerprint.parse(words[11]),
-                    words.length == 10 ? State.READING : State.valueOf(words[12]));
+                    Fingerprint.parse(words[11]),
+                    State.valueOf(words[12]));
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(
-                    "the source offset '" + text + "' does not belong to a directory; if the connector's name was used"
-                            + " for another source before, choose a new name",
+                    "the source offset '" + text + "' does not have the format of a directory; if another source or an"
+                            + " unreleased build has used the connector's name, choose a new name",
                     e);
         }
     }

@@ -56,7 +56,6 @@ final class LogScan {
         positions.setRealPaths(listing.realPaths());
         if (positions.setGlobs(tail.rotatedFiles())) {
             skipEarlierFiles(listing);
-            upgradePositions(listing);
         }
         List<LogFile> rotated = rotatedFiles(listing);
         timers.update(rotated, nowMs);
@@ -105,7 +104,7 @@ final class LogScan {
      * that are older than the last lines that were read.
      */
     private void skipEarlierFiles(LogListing listing) throws IOException {
-        long readUntilNs = readUntilNs(listing);
+        long readUntilNs = readUntilNs();
         for (LogFile file : listing.rotated()) {
             if (identity.keyOf(file) == null && Version.of(file).writtenNs() <= readUntilNs) {
                 try (TextFile content = file.open()) {
@@ -120,33 +119,11 @@ final class LogScan {
         }
     }
 
-    private void upgradePositions(LogListing listing) throws IOException {
-        for (String key : identity.unassignedLongestFirst()) {
-            TailPosition earlier = positions.of(key);
-            for (LogFile file : listing.all().toList()) {
-                TailPosition upgraded = identity.keyOf(file) == null ? earlier.upgradedIn(file) : earlier;
-                if (!upgraded.equals(earlier)) {
-                    positions.put(key, upgraded);
-                    identity.assign(file, key);
-                    break;
-                }
-            }
-        }
-    }
-
-    private long readUntilNs(LogListing listing) {
-        long latestNs = positions.all().values().stream()
+    private long readUntilNs() {
+        return positions.all().values().stream()
                 .mapToLong(position -> position.file().writtenNs())
                 .max()
                 .orElse(Long.MAX_VALUE);
-        // The first format of the offsets has no time, and only the position of one file.
-        return latestNs != 0
-                ? latestNs
-                : listing.all()
-                        .filter(file -> identity.keyOf(file) != null)
-                        .mapToLong(file -> Version.of(file).writtenNs())
-                        .max()
-                        .orElse(0);
     }
 
     /** Selects a rotated file if it has unread content. Returns false if later files have to wait for it. */

@@ -2,7 +2,6 @@ package io.splashdam.connect.file;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipException;
 
 /**
  * Records how far one file of a log has been read. The file is identified by its content, because rotation changes
@@ -43,7 +42,7 @@ record TailPosition(Version file, long position, long line, State state, Fingerp
         return new TailPosition(Version.of(file), content.length(), 1, state, content, -1);
     }
 
-    /** Parses the result of {@link #toString}, or of an earlier version of it. */
+    /** Parses the result of {@link #toString}. */
     static TailPosition parse(String text) throws IOException {
         String[] words = text.split(" ", -1);
         try {
@@ -51,7 +50,7 @@ record TailPosition(Version file, long position, long line, State state, Fingerp
             long position = Long.parseLong(words[3]);
             long line = Long.parseLong(words[5]);
             if (!words[7].equals("pieces")) {
-                return parseEarlier(words, id, position, line);
+                throw new IllegalArgumentException("Expected pieces, but found " + words[7]);
             }
             return new TailPosition(
                     new Version(id, Long.parseLong(words[10]), Long.parseLong(words[12])),
@@ -62,47 +61,9 @@ record TailPosition(Version file, long position, long line, State state, Fingerp
                     Long.parseLong(words[14]));
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(
-                    "the source offset '" + text + "' does not belong to a file that is followed; if the connector's"
-                            + " name was used for another source before, choose a new name",
+                    "the source offset '" + text + "' does not have the format of a followed file; if another source or"
+                            + " an unreleased build has used the connector's name, choose a new name",
                     e);
-        }
-    }
-
-    private static TailPosition parseEarlier(String[] words, long id, long position, long line) {
-        if (words[6].equals("head")) {
-            String piece = words[7].equals("0") ? "" : words[7] + ":" + Long.toHexString(Long.parseLong(words[9]));
-            return new TailPosition(
-                    new Version(id, -1, 0), position, line, State.READING, Fingerprint.parse(piece), -1);
-        }
-        if (!words[7].equals("plain") && !words[7].equals("gzip")) {
-            throw new IllegalArgumentException("Expected plain or gzip, but found " + words[7]);
-        }
-        // This format has a position for each file that was read or skipped, so no file is skipped because of its time.
-        Version version = new Version(id, -1, Long.MIN_VALUE);
-        State state = State.valueOf(words[6]) == State.READING ? State.READING : State.FINISHED;
-        return new TailPosition(version, position, line, state, Fingerprint.parse(words[9]), -1);
-    }
-
-    /**
-     * Converts a position of an earlier version, whose fingerprint covers the compressed bytes of a gzip file. Returns
-     * this position if it is not such a position of the given file.
-     */
-    TailPosition upgradedIn(LogFile found) throws IOException {
-        if (file.size() >= 0 || fingerprint.length() != found.size()) {
-            return this;
-        }
-        try (TextFile content = found.open();
-                TextFile stored = TextFile.openRaw(found.path())) {
-            if (!content.isGzip() || !fingerprint.isBeginningOf(stored)) {
-                return this;
-            }
-            // A skipped file had its compressed size as its position, and no lines were counted.
-            return state == State.READING || line > 1
-                    ? new TailPosition(Version.of(found), position, line, state, Fingerprint.of(content, position), -1)
-                    : skipping(found, Fingerprint.sample(content));
-        } catch (TextFile.Unreadable | ZipException e) {
-            // The failure is reported when the file is selected or read.
-            return this;
         }
     }
 

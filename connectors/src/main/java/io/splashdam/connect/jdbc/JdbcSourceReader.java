@@ -174,12 +174,14 @@ final class JdbcSourceReader implements Source {
         }
         if (timestamp != null && from.timestamp() != null) {
             String text = from.timestamp();
-            // An earlier version wrote local times with a Z at the end.
-            String time = timestamp.column().hasTimeZone() || !text.endsWith("Z")
-                    ? text
-                    : text.substring(0, text.length() - 1);
-            bindText(select, index++, time);
-            bindText(select, index++, time);
+            // Only SQLite, whose times are texts, has such values. Other databases might convert the time.
+            if (text.endsWith("Z") && !timestamp.column().hasTimeZone() && databaseTable.dialect() != Dialect.SQLITE) {
+                throw new IOException("the source offset '" + from + "' has a time zone, but the column "
+                        + timestamp.column().name()
+                        + " has none; choose a new connector name to read the table from its beginning");
+            }
+            bindText(select, index++, text);
+            bindText(select, index++, text);
         }
         bindText(select, index, from.incrementing());
     }

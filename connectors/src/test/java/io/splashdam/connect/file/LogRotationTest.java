@@ -1,6 +1,7 @@
 package io.splashdam.connect.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
@@ -457,20 +458,12 @@ class LogRotationTest {
     }
 
     @Test
-    void positionsOfTheEarlierVersionAreContinued() throws IOException {
-        write(file("app.log.3"), "X");
-        write("A1");
-        java.util.zip.CRC32 crc = new java.util.zip.CRC32();
-        crc.update("A1\n".getBytes(StandardCharsets.UTF_8));
-        long inode = ((Number) Files.getAttribute(file("app.log"), "unix:ino")).longValue();
-        out.offsets.put(file("app.log").toString(), "inode " + inode + " byte 3 line 2 head 3 crc " + crc.getValue());
-        write("A2");
-        rename("app.log", "app.log.2");
-        write("B");
-        rename("app.log", "app.log.1");
-        write("C");
-        startAndRead();
-        assertThat(out.values).containsExactly("A2", "B", "C");
+    void positionsInUnreleasedFormatsAreRefused() throws IOException {
+        write("A");
+        for (String rest : List.of("head 3 crc 7", "READING gzip pieces 3:7")) {
+            out.offsets.put(file("app.log").toString(), "inode 1 byte 3 line 2 " + rest);
+            assertThatThrownBy(this::startAndRead).hasMessageContaining("does not have the format of a followed file");
+        }
     }
 
     @Test
@@ -911,34 +904,5 @@ class LogRotationTest {
             read(source);
         }
         assertThat(out.values).containsExactly("A", "B");
-    }
-
-    @Test
-    void earlierPositionsInCompressedFilesAreContinuedAfterARotation() throws IOException {
-        write("skipped");
-        compress(file("app.log"), file("app.log.4.gz"));
-        write("A");
-        compress(file("app.log"), file("app.log.3.gz"));
-        write("B1\nB2");
-        compress(file("app.log"), file("app.log.2.gz"));
-        putEarlierOffset(4, "byte " + Files.size(file("app.log.4.gz")) + " line 1 SKIPPED");
-        putEarlierOffset(3, "byte 2 line 2 FINISHED");
-        putEarlierOffset(2, "byte 3 line 2 READING");
-        write("C");
-        compress(file("app.log"), file("app.log.1.gz"));
-        write("D");
-        startAndRead();
-        startAndRead();
-        assertThat(out.values).containsExactly("B2", "C", "D");
-    }
-
-    private void putEarlierOffset(int number, String progress) throws IOException {
-        Path path = file("app.log." + number + ".gz");
-        try (TextFile stored = TextFile.openRaw(path)) {
-            out.offsets.put(
-                    file("app.log") + "\t" + number,
-                    "inode " + Files.getAttribute(path, "unix:ino") + " " + progress + " gzip pieces "
-                            + Fingerprint.of(stored, stored.storedBytes()));
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.connect.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.connect.CollectingOutput;
@@ -257,19 +258,13 @@ class UploadTest {
     }
 
     @Test
-    void offsetsOfTheEarlierVersionAreContinued() throws IOException {
-        append("middle", "one\ntwo\n");
-        append("read", "three\n");
-        for (String name : List.of("middle", "read")) {
-            LogFile file = LogFile.at(directory.resolve(name));
-            out.offsets.put(
-                    name,
-                    "inode " + file.inode() + " size " + file.size() + " written "
-                            + file.written().toMillis() + (name.equals("read") ? " done" : " byte 4 line 2"));
+    void offsetsInUnreleasedFormatsAreRefused() throws IOException {
+        append("a", "one\ntwo\n");
+        for (String rest : List.of("done", "byte 4 line 2")) {
+            out.offsets.put("a", "inode 1 size 8 written 1 " + rest);
+            assertThatThrownBy(() -> openAndRead(lines(), 3 * SETTLE_MS))
+                    .hasMessageContaining("does not have the format of a directory");
         }
-        openAndRead(lines(), 3 * SETTLE_MS);
-        assertThat(out.values).containsExactly("two");
-        assertThat(directory.resolve("done/read")).exists();
     }
 
     @Test
