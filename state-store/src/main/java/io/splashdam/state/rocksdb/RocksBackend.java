@@ -100,7 +100,7 @@ public final class RocksBackend implements StateBackend {
 
     /**
      * Opens the database of a task, or creates it. Column families of stores that the topology no longer has are kept.
-     * If a store's data has an older format but its changelog is still valid, the store is emptied and must be
+     * If a store's data has another format but its changelog is still valid, the store is emptied and must be
      * restored.
      *
      * @param formats the expected format of each store
@@ -178,10 +178,7 @@ public final class RocksBackend implements StateBackend {
         }
     }
 
-    /**
-     * Checks the formats of the stores. Stores from versions that did not record the format are assumed to have the
-     * expected one.
-     */
+    /** Checks the formats of the existing stores, and records those of new ones. */
     private void checkStoreFormats(List<StoreFormat> formats) throws RocksDBException {
         for (int i = 0; i < families.length; i++) {
             byte[] key = (FORMAT_PREFIX + specs.get(i).name()).getBytes(StandardCharsets.UTF_8);

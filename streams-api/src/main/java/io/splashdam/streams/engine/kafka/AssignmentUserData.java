@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   version (2) │ has moving tasks │ standby tasks │ count │ (server │ active tasks │ standby tasks)…
- *   since 2:    │ join id │ requests shutdown │ layout │ follow-up time │ warm-up positions
+ *               │ join id │ requests shutdown │ layout │ follow-up time │ warm-up positions
  * </pre>
  *
  * @param hasMovingTasks true if tasks are moving between members; they are assigned by the next rebalance
@@ -60,31 +60,27 @@ record AssignmentUserData(
      * Decodes the user data. Missing data results in an empty assignment. Additional fields of newer versions are
      * ignored.
      *
-     * @param joinId is used if the leader is too old to return it
+     * @param joinId is used if the data is missing
      */
     static AssignmentUserData decode(@Nullable ByteBuffer encoded, long joinId) {
         if (encoded == null || encoded.remaining() < 2) {
             return new AssignmentUserData(false, Set.of(), List.of(), joinId, false, 0, NEVER, Map.of());
         }
-        ByteBuffer from = encoded.duplicate();
-        from.getShort();
+        ByteBuffer from = UserData.fieldsOf(encoded, VERSION);
         boolean hasMovingTasks = from.get() != 0;
         Set<TaskId> standby = UserData.readTasks(from);
         List<HostTasks> hosts = new ArrayList<>();
-        // Older versions do not contain the hosts.
-        for (int left = from.hasRemaining() ? from.getInt() : 0; left > 0; left--) {
+        for (int left = from.getInt(); left > 0; left--) {
             hosts.add(new HostTasks(UserData.readText(from), UserData.readTasks(from), UserData.readTasks(from)));
         }
-        return from.hasRemaining()
-                ? new AssignmentUserData(
-                        hasMovingTasks,
-                        standby,
-                        hosts,
-                        from.getLong(),
-                        from.get() != 0,
-                        from.getInt(),
-                        from.getLong(),
-                        UserData.readPositions(from))
-                : new AssignmentUserData(hasMovingTasks, standby, hosts, joinId, false, 0, NEVER, Map.of());
+        return new AssignmentUserData(
+                hasMovingTasks,
+                standby,
+                hosts,
+                from.getLong(),
+                from.get() != 0,
+                from.getInt(),
+                from.getLong(),
+                UserData.readPositions(from));
     }
 }

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The user data that a member sends to the group leader when it joins. {@link UserData} describes the fields.
  *
  * <pre>
- *   version (3) │ process │ positions
- *   since 2:    │ server
- *   since 3:    │ join id │ requests shutdown │ standby tasks │ count │ (tag │ value)…
+ *   version (3) │ process │ positions │ server │ join id │ requests shutdown
+ *               │ standby tasks │ count │ (tag │ value)…
  * </pre>
  *
  * @param process id of the process, which can have several members
@@ -32,8 +31,6 @@ record SubscriptionUserData(
         Set<TaskId> standby,
         Map<String, String> tags) {
     private static final short VERSION = 3;
-    private static final short FIRST_WITH_SERVER = 2;
-    private static final short FIRST_WITH_JOIN_ID = 3;
 
     ByteBuffer encode() {
         UserData userData = new UserData(VERSION)
@@ -53,21 +50,15 @@ record SubscriptionUserData(
         if (encoded == null || encoded.remaining() < 2) {
             return new SubscriptionUserData("", Map.of(), "", 0, false, Set.of(), Map.of());
         }
-        ByteBuffer from = encoded.duplicate();
-        short version = from.getShort();
-        String process = UserData.readText(from);
-        Map<TaskId, Long> positions = UserData.readPositions(from);
-        String server = version < FIRST_WITH_SERVER ? "" : UserData.readText(from);
-        return version < FIRST_WITH_JOIN_ID
-                ? new SubscriptionUserData(process, positions, server, 0, false, Set.of(), Map.of())
-                : new SubscriptionUserData(
-                        process,
-                        positions,
-                        server,
-                        from.getLong(),
-                        from.get() != 0,
-                        UserData.readTasks(from),
-                        readTags(from));
+        ByteBuffer from = UserData.fieldsOf(encoded, VERSION);
+        return new SubscriptionUserData(
+                UserData.readText(from),
+                UserData.readPositions(from),
+                UserData.readText(from),
+                from.getLong(),
+                from.get() != 0,
+                UserData.readTasks(from),
+                readTags(from));
     }
 
     private static Map<String, String> readTags(ByteBuffer from) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.TaskId;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -57,6 +58,17 @@ final class UserData {
 
     ByteBuffer buffer() {
         return ByteBuffer.wrap(bytes.toByteArray());
+    }
+
+    /** Returns a view of the fields after the version. Versions below {@code oldestVersion} were never released. */
+    static ByteBuffer fieldsOf(ByteBuffer encoded, short oldestVersion) {
+        ByteBuffer fields = encoded.duplicate();
+        short version = fields.getShort();
+        if (version < oldestVersion) {
+            throw new StreamsException("Another member of the group sent user data of version " + version
+                    + ", but the oldest supported version is " + oldestVersion + ". Stop the older instances.");
+        }
+        return fields;
     }
 
     static String readText(ByteBuffer from) {
