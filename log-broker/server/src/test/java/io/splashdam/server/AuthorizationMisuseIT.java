@@ -174,7 +174,7 @@ class AuthorizationMisuseIT {
         var join = streamsJoin("orders");
         await().untilAsserted(() -> assertThat(alice.ask(join, 1, StreamsGroupHeartbeatResponseData.class)
                         .toString())
-                .contains("; Unauthorized to CREATE on topics changelog."));
+                .contains("; The client may not create changelog."));
         assertThat(node.broker.image().topic("changelog")).isNull();
         var describe = new StreamsGroupDescribeRequestData().setGroupIds(List.of("group"));
         assertThat(node.as("eve")

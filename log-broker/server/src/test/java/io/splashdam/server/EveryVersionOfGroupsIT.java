@@ -113,7 +113,7 @@ class EveryVersionOfGroupsIT {
         ConsumerGroupHeartbeatResponseData refused =
                 client.ask(joining("g", ""), 1, ConsumerGroupHeartbeatResponseData.class);
         assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
-        assertThat(refused.errorMessage()).isEqualTo("MemberId can't be empty.");
+        assertThat(refused.errorMessage()).startsWith("The member id is empty.");
     }
 
     @ParameterizedTest

@@ -242,7 +242,8 @@ public final class BatchCheck {
         if (errors != null) {
             return new Rejected(
                     error,
-                    "One or more records have been rejected: " + errors.get(0).message(),
+                    "The batch was refused. Its first invalid record: "
+                            + errors.get(0).message(),
                     errors);
         }
         if (checksTimes && maxTimestamp != batch.maxTimestamp()) {

@@ -89,7 +89,9 @@ final class ConfigChanges {
 
     private static @Nullable Result checkTopicName(String name) {
         if (name.isEmpty()) {
-            return new Result(ErrorCode.INVALID_REQUEST, "Default topic resources are not allowed.");
+            return new Result(
+                    ErrorCode.INVALID_REQUEST,
+                    "The topic name is empty. Change the broker's settings to set a default for all topics.");
         }
         String badName = TopicNames.check(name);
         return badName == null ? null : new Result(ErrorCode.INVALID_TOPIC_EXCEPTION, badName);

@@ -48,7 +48,8 @@ final class CreatePartitions implements RequestHandler<CreatePartitionsRequestDa
                 boolean isTwice = count > 1;
                 parts.add(
                         isTwice
-                                ? Futures.completed(result(topic, ErrorCode.INVALID_REQUEST, "Duplicate topic name."))
+                                ? Futures.completed(
+                                        result(topic, ErrorCode.INVALID_REQUEST, "The request names this topic twice."))
                                 : grow(topic, request.validateOnly(), requestContext));
             }
         }

@@ -59,8 +59,8 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
                 boolean isTwice = count > 1;
                 parts.add(
                         isTwice
-                                ? Futures.completed(
-                                        refused(topic.name(), ErrorCode.INVALID_REQUEST, "Duplicate topic name."))
+                                ? Futures.completed(refused(
+                                        topic.name(), ErrorCode.INVALID_REQUEST, "The request names this topic twice."))
                                 : newPartitions > Topics.MAX_NEW_PARTITIONS_PER_REQUEST
                                         ? Futures.completed(refused(Topics.tooMany(newPartitions), topic.name()))
                                         : create(topic, request.validateOnly(), requestContext));

@@ -60,7 +60,9 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
             }
         }
         twice.forEach(each -> parts.add(refused(
-                each, ErrorCode.INVALID_REQUEST, hasId(each) ? "Duplicate topic id." : "Duplicate topic name.")));
+                each,
+                ErrorCode.INVALID_REQUEST,
+                hasId(each) ? "The request has this topic id twice." : "The request names this topic twice.")));
         return Futures.combine(parts, results -> {
             DeleteTopicsResponseData response = new DeleteTopicsResponseData();
             response.responses().addAll(results);
@@ -100,8 +102,8 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     wanted,
                     ErrorCode.INVALID_REQUEST,
                     hasId
-                            ? "You may not specify both topic name and topic id."
-                            : "Neither topic name nor id were specified.");
+                            ? "The topic has both a name and an id. Send only one of them."
+                            : "The topic has no name and no id. Send one of them.");
         }
         if (!context.config().isDeleteTopicEnabled()) {
             return refused(
@@ -131,7 +133,7 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
             return refused(
                     wanted,
                     ErrorCode.INVALID_REQUEST,
-                    "The provided topic name maps to an ID that was already supplied.");
+                    "The request has this topic both by name and by id. Send only one of them.");
         }
         int partitions = topic == null ? 0 : topic.partitions();
         Topics topics = context.topicsFor(permissions);

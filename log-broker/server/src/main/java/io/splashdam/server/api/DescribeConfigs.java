@@ -100,7 +100,7 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
     private DescribeConfigsResult describeGroup(DescribeConfigsResource resource, DescribeConfigsRequestData request) {
         String name = resource.resourceName();
         return name.isEmpty()
-                ? refused(ErrorCode.INVALID_REQUEST, "Default group resources are not allowed.")
+                ? refused(ErrorCode.INVALID_REQUEST, "The group id is empty. Name a group.")
                 : described(
                         context.config().describeGroup(context.image().get().groupConfigs(name)), resource, request);
     }

@@ -81,13 +81,14 @@ final class StreamsGroupHeartbeat implements RequestHandler<StreamsGroupHeartbea
         List<String> prohibited =
                 topics.stream().filter(BROKERS_TOPICS::contains).toList();
         if (!prohibited.isEmpty()) {
-            return invalidTopology("Use of Kafka internal topics " + String.join(",", prohibited)
-                    + " in a Kafka Streams topology is prohibited.");
+            return invalidTopology("The topology uses the broker's own topics " + String.join(",", prohibited)
+                    + ". Choose other topics.");
         }
         List<String> invalid =
                 topics.stream().filter(name -> TopicNames.check(name) != null).toList();
         if (!invalid.isEmpty()) {
-            return invalidTopology("Topic names " + String.join(",", invalid) + " are not valid topic names.");
+            return invalidTopology(
+                    "The topology has illegal topic names: " + String.join(",", invalid) + ". Rename these topics.");
         }
         return topics.stream().allMatch(topic -> permissions.authorizeTopic(AclOperation.DESCRIBE, topic))
                 ? null

@@ -39,7 +39,8 @@ final class StreamsTopicCreation {
                 .filter(name -> !requestContext.permissions().authorizeClusterOrTopic(AclOperation.CREATE, name))
                 .toList();
         if (!refused.isEmpty()) {
-            return Futures.completed("Unauthorized to CREATE on topics " + String.join(", ", refused) + ".");
+            return Futures.completed("The client may not create " + String.join(", ", refused)
+                    + ". Grant it CREATE, or create the topics.");
         }
         List<CompletionStage<String>> errors = new ArrayList<>();
         long partitions = 0;

@@ -62,7 +62,7 @@ final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> 
         int level = update.maxVersionLevel();
         boolean isThere = feature != null && level >= feature.minLevel() && level <= feature.maxLevel();
         if (!isThere) {
-            return "Invalid update version " + level + " for feature " + update.feature() + ": node "
+            return "Feature " + update.feature() + " cannot be set to level " + level + ": node "
                     + context.image().get().nodeId() + " " + supported(feature) + ".";
         }
         boolean isKnown = version < FIRST_WITH_TYPES || update.upgradeType() >= 1 && update.upgradeType() <= 3;
@@ -71,7 +71,7 @@ final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> 
 
     private static String supported(@Nullable Feature feature) {
         if (feature == null) {
-            return "does not support this feature";
+            return "does not support it";
         }
         return feature.isFixed()
                 ? "supports only level " + feature.maxLevel() + ", which comes with the version of Splashdam"

@@ -127,7 +127,8 @@ final class ConsumerGroups {
         ConsumerGroup group = store.consumerGroup(request.groupId());
         if (store.streamsGroup(request.groupId()) != null) {
             return ConsumerHeartbeatResponse.failed(
-                    ErrorCode.GROUP_ID_NOT_FOUND, "Group " + request.groupId() + " is not a consumer group.");
+                    ErrorCode.GROUP_ID_NOT_FOUND,
+                    "Group " + request.groupId() + " uses the streams protocol. Give the consumer another group.id.");
         }
         if (request.isLeaving()) {
             return group == null ? notFound(request.groupId()) : leave(group, request, decisionBuilder);
@@ -178,7 +179,8 @@ final class ConsumerGroups {
 
     private static ConsumerHeartbeatResponse notFound(String groupId) {
         return ConsumerHeartbeatResponse.failed(
-                ErrorCode.GROUP_ID_NOT_FOUND, "Consumer group " + groupId + " not found.");
+                ErrorCode.GROUP_ID_NOT_FOUND,
+                "There is no consumer group " + groupId + ". Join with member epoch 0 to create it.");
     }
 
     private GroupDraft draft(

@@ -243,7 +243,8 @@ public final class GroupCoordinator implements AutoCloseable {
     public CompletionStage<ConsumerHeartbeatResponse> consumerHeartbeat(
             ConsumerHeartbeatRequest request, boolean isMemberIdRequired) {
         if (request.groupId().isBlank()) {
-            return refused(ConsumerHeartbeatResponse.failed(ErrorCode.INVALID_REQUEST, "GroupId can't be empty."));
+            return refused(ConsumerHeartbeatResponse.failed(
+                    ErrorCode.INVALID_REQUEST, "The group id is empty. Set group.id."));
         }
         GroupError groupError = hasOverlongName(request)
                 ? new GroupError(

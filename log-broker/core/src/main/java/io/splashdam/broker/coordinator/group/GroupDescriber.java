@@ -73,7 +73,9 @@ final class GroupDescriber {
     /** Returns the response of DescribeGroups for a group with another protocol. */
     static GroupDescription notClassic(String groupId) {
         return GroupDescription.failed(
-                ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is not a classic group.", groupId);
+                ErrorCode.GROUP_ID_NOT_FOUND,
+                "Group " + groupId + " has a newer protocol than DescribeGroups knows.",
+                groupId);
     }
 
     /**
@@ -86,9 +88,7 @@ final class GroupDescriber {
             @Nullable ConsumerGroup group, String groupId, boolean exists, String defaultAssignor) {
         if (group == null) {
             return ConsumerGroupDescription.failed(
-                    ErrorCode.GROUP_ID_NOT_FOUND,
-                    "Group " + groupId + (exists ? " is not a consumer group." : " not found."),
-                    groupId);
+                    ErrorCode.GROUP_ID_NOT_FOUND, " does not use the consumer protocol.", groupId);
         }
         List<ConsumerGroupDescription.DescribedMember> members = new ArrayList<>(group.size());
         for (ConsumerMember member : group.members()) {

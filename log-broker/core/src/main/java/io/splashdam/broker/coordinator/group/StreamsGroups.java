@@ -114,7 +114,7 @@ final class StreamsGroups {
 
     private String notFound(String groupId, String subject) {
         return classicGroups.containsKey(groupId) || store.epochGroup(groupId) != null
-                ? "Group " + groupId + " is not a streams group."
+                ? "Group " + groupId + " does not use the streams protocol."
                 : subject + groupId + " not found.";
     }
 

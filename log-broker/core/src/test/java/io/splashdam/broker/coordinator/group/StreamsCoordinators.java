@@ -33,9 +33,13 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -49,6 +53,9 @@ import org.jspecify.annotations.Nullable;
  * Compares the responses, and the bytes of the records in both logs.
  */
 final class StreamsCoordinators {
+    /** Matches numbers, the numbered names of members and topics, the client tag, and the two reasons for a delay. */
+    private static final Pattern VALUE = Pattern.compile("[\\w-]*\\d[\\w-]*|zone|initial|interval");
+
     static final String GROUP = "g";
 
     private static final short GROUP_RECORD = 17;
@@ -153,7 +160,7 @@ final class StreamsCoordinators {
                 .as("%s / %s", own.message(), theirs.errorMessage())
                 .isEqualTo(ErrorCode.of(theirs.errorCode()));
         if (!own.error().isNone()) {
-            assertThat(own.message()).startsWith(theirs.errorMessage());
+            assertThat(values(own.message())).as(own.message()).containsAll(values(theirs.errorMessage()));
             return own;
         }
         assertThat(own.memberEpoch()).isEqualTo(theirs.memberEpoch());
@@ -187,7 +194,12 @@ final class StreamsCoordinators {
     private static String comparable(byte code, String detail) {
         boolean isUnordered = code == StreamsStatus.Code.MISSING_INTERNAL_TOPICS.id()
                 || code == StreamsStatus.Code.INCORRECTLY_PARTITIONED_TOPICS.id();
-        return isUnordered ? String.valueOf(code) : code + " " + detail;
+        return isUnordered ? String.valueOf(code) : code + " " + values(detail);
+    }
+
+    /** Returns what a message must have in common with Kafka's, whose wording differs. */
+    private static Set<String> values(String message) {
+        return VALUE.matcher(message).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the last value of each key. Omits the hash of the topics, and the time of a delayed assignment. */

@@ -99,7 +99,7 @@ public class ImplicitLinkedHashCollection<E extends ImplicitLinkedHashCollection
     /** Adds an element, and throws an exception if that is not possible. */
     public final void mustAdd(E added) {
         if (!add(added)) {
-            throw new RuntimeException("Unable to add " + added);
+            throw new RuntimeException("Expected a new element that is in no collection, but found " + added);
         }
     }
 
@@ -208,7 +208,7 @@ public class ImplicitLinkedHashCollection<E extends ImplicitLinkedHashCollection
     /** Moves an element of this collection to its end. */
     public final void moveToEnd(E element) {
         if (element.prev() == INVALID_INDEX || element.next() == INVALID_INDEX) {
-            throw new RuntimeException("Element " + element + " is not in the collection");
+            throw new RuntimeException("Expected an element of this collection, but found " + element);
         }
         mustAdd(removeAt(indexOf(element)));
     }

@@ -40,20 +40,20 @@ public final class ConsumerHeartbeat {
                 ? groupError
                 : new GroupError(
                         ErrorCode.UNSUPPORTED_ASSIGNOR,
-                        "ServerAssignor " + request.assignor() + " is not supported. Supported assignors: "
+                        "This broker has no assignor " + request.assignor() + ". Set group.remote.assignor to one of "
                                 + String.join(", ", assignors) + ".");
     }
 
     private static @Nullable GroupError checkFields(ConsumerHeartbeatRequest request, boolean isMemberIdRequired) {
         if (isBlank(request.memberId())
                 && (isMemberIdRequired || request.memberEpoch() > 0 || request.memberEpoch() == -1)) {
-            return invalid("MemberId can't be empty.");
+            return invalid("The member id is empty. Send the same id in each heartbeat.");
         }
         if (isBlank(request.instanceId())) {
-            return invalid("InstanceId can't be empty.");
+            return invalid("The instance id is empty. Set group.instance.id to a name, or remove it.");
         }
         if (isBlank(request.rackId())) {
-            return invalid("RackId can't be empty.");
+            return invalid("The rack id is empty. Send a name or null.");
         }
         if (request.isJoining()) {
             return checkJoin(request);
@@ -63,20 +63,20 @@ public final class ConsumerHeartbeat {
             return invalid("InstanceId can't be null.");
         }
         return request.memberEpoch() < CurrentAssignment.LEAVE_GROUP_STATIC_MEMBER_EPOCH
-                ? invalid("MemberEpoch is invalid.")
+                ? invalid("The member epoch " + request.memberEpoch() + " has no meaning. The lowest is -2.")
                 : null;
     }
 
     private static @Nullable GroupError checkJoin(ConsumerHeartbeatRequest request) {
         if (request.rebalanceTimeoutMs() == -1) {
-            return invalid("RebalanceTimeoutMs must be provided in first request.");
+            return invalid("The joining member sent no rebalance timeout. Send it with member epoch 0.");
         }
         Assignment owned = request.owned();
         if (owned == null || !owned.isEmpty()) {
-            return invalid("TopicPartitions must be empty when (re-)joining.");
+            return invalid("A joining member owns no partitions. Send an empty list with member epoch 0.");
         }
         return request.topicNames() == null && request.topicRegex() == null
-                ? invalid("Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining.")
+                ? invalid("The joining member has no subscription. Send topic names or a regular expression.")
                 : null;
     }
 
@@ -159,7 +159,7 @@ public final class ConsumerHeartbeat {
                 ? null
                 : new GroupError(
                         ErrorCode.GROUP_MAX_SIZE_REACHED,
-                        "The consumer group has reached its maximum capacity of " + maxSize + " members.");
+                        "The group is full with " + maxSize + " members. Stop one, or raise group.consumer.max.size.");
     }
 
     private static @Nullable GroupError checkStatic(
@@ -172,8 +172,8 @@ public final class ConsumerHeartbeat {
             }
             return new GroupError(
                     ErrorCode.UNRELEASED_INSTANCE_ID,
-                    "Static member " + memberId + " with instance id " + request.instanceId()
-                            + " cannot join: the instance id is owned by member " + former.memberId() + ".");
+                    "Member " + former.memberId() + " still uses the instance id " + request.instanceId() + ", so "
+                            + memberId + " cannot join. Give each instance its own group.instance.id.");
         }
         return checkInstance(former, request.instanceId(), memberId);
     }
@@ -182,14 +182,15 @@ public final class ConsumerHeartbeat {
     static @Nullable public GroupError checkInstance(
             EpochGroup.@Nullable Member current, @Nullable String instanceId, String memberId) {
         if (current == null) {
-            return new GroupError(ErrorCode.UNKNOWN_MEMBER_ID, "Instance id " + instanceId + " is unknown.");
+            return new GroupError(
+                    ErrorCode.UNKNOWN_MEMBER_ID, "No member has the instance id " + instanceId + ". Join again.");
         }
         return current.memberId().equals(memberId)
                 ? null
                 : new GroupError(
                         ErrorCode.FENCED_INSTANCE_ID,
-                        "Static member " + memberId + " with instance id " + instanceId + " was fenced by member "
-                                + current.memberId() + ".");
+                        "The instance id " + instanceId + " has passed from member " + memberId + " to "
+                                + current.memberId() + ". Give each instance its own group.instance.id.");
     }
 
     private static @Nullable GroupError checkEpoch(
@@ -211,20 +212,20 @@ public final class ConsumerHeartbeat {
                 && known.current().assigned().containsAll(owned);
         return hasMissedResponse
                 ? null
-                : fenced("The member has a " + (epoch > known.epoch() ? "greater" : "smaller") + " member epoch ("
-                        + epoch + ") than the one known by the group coordinator (" + known.epoch() + ").");
+                : fenced("The heartbeat has the member epoch " + epoch + ", but the coordinator expects "
+                        + known.epoch() + ".");
     }
 
     /** Returns the error {@code UNKNOWN_MEMBER_ID} with a message that names the member and the group. */
     public static GroupError unknownMember(EpochGroup group, String memberId) {
         return new GroupError(
                 ErrorCode.UNKNOWN_MEMBER_ID,
-                "Member " + memberId + " is not a member of group " + group.groupId() + ".");
+                "Group " + group.groupId() + " has no member " + memberId + ". Join again.");
     }
 
     private static GroupError fenced(String reason) {
         return new GroupError(
-                ErrorCode.FENCED_MEMBER_EPOCH, reason + " The member must abandon all its partitions and rejoin.");
+                ErrorCode.FENCED_MEMBER_EPOCH, reason + " Release the assignment, and join again with epoch 0.");
     }
 
     /**

@@ -41,24 +41,23 @@ public final class Migration {
     @Nullable
     public GroupError checkUpgrade(ClassicGroup group) {
         if (!config.isUpgradeEnabled()) {
-            return cannotUpgrade(group, "online upgrade is disabled");
+            return cannotUpgrade(group, "group.consumer.migration.policy forbids it");
         }
         if (!group.isConsumerGroup()) {
-            return cannotUpgrade(group, "the group does not use the consumer embedded protocol");
+            return cannotUpgrade(group, "its members are not consumers");
         }
         if (group.size() > config.maxSize()) {
-            return cannotUpgrade(group, "the group size exceeds the consumer group maximum size");
+            return cannotUpgrade(
+                    group, "its " + group.size() + " members are more than group.consumer.max.size allows");
         }
         for (ClassicMember classicMember : group.members()) {
             ReadAssignment assignment = ConsumerProtocol.readAssignment(classicMember.assignment());
             if (assignment == null || ConsumerProtocol.readSubscription(subscription(group, classicMember)) == null) {
-                return cannotUpgrade(group, "the embedded consumer protocol is malformed");
+                return cannotUpgrade(group, "the subscription or assignment of a member cannot be read");
             }
             if (assignment.hasUserData()) {
                 return cannotUpgrade(
-                        group,
-                        "an unsupported custom assignor is in use. Switch to a default assignor before re-attempting"
-                                + " the upgrade");
+                        group, "its assignor sends user data. Change to one of Kafka's own assignors first");
             }
         }
         return null;
@@ -67,7 +66,7 @@ public final class Migration {
     private static GroupError cannotUpgrade(ClassicGroup group, String reason) {
         return new GroupError(
                 ErrorCode.GROUP_ID_NOT_FOUND,
-                "Cannot upgrade classic group " + group.groupId() + " to consumer group because " + reason + ".");
+                "Group " + group.groupId() + " must keep the classic protocol, because " + reason + ".");
     }
 
     private static byte[] subscription(ClassicGroup group, ClassicMember classicMember) {

@@ -59,7 +59,7 @@ public final class TopicRegexes {
     private static GroupError invalid(String regex, String reason) {
         return new GroupError(
                 ErrorCode.INVALID_REGULAR_EXPRESSION,
-                "SubscribedTopicRegex `" + regex + "` is not a valid regular expression: " + reason + ".");
+                "The subscription's pattern `" + regex + "` cannot be compiled: " + reason + ".");
     }
 
     /**

@@ -56,7 +56,9 @@ record ConfiguredTopology(
         missing.removeIf(name -> image.topic(name) != null);
         if (!missing.isEmpty()) {
             return given.notReady(
-                    Code.MISSING_SOURCE_TOPICS, "Source topics " + summary(missing) + " are missing.", List.of());
+                    Code.MISSING_SOURCE_TOPICS,
+                    "The topology reads topics that do not exist: " + summary(missing) + ". Create them.",
+                    List.of());
         }
         PartitionCounts counts = new PartitionCounts(topology, image);
         String flaw = counts.deriveRepartitionTopics();
@@ -80,8 +82,8 @@ record ConfiguredTopology(
                 if (found == null) {
                     missing.put(topic.name(), expected);
                 } else if (found.partitions() != expected.partitions()) {
-                    String detail = "Existing topic " + topic.name() + " has different number of partitions: expected "
-                            + expected.partitions() + ", found " + found.partitions();
+                    String detail = "The topology needs " + expected.partitions() + " partitions of topic "
+                            + topic.name() + ", but it has " + found.partitions() + ". Reset the application.";
                     return notReady(Code.INCORRECTLY_PARTITIONED_TOPICS, detail, List.of());
                 }
             }
@@ -94,7 +96,7 @@ record ConfiguredTopology(
                 ? ready(counts)
                 : notReady(
                         Code.MISSING_INTERNAL_TOPICS,
-                        "Internal topics are missing: " + summary(missing.keySet()),
+                        "The group waits for its internal topics: " + summary(missing.keySet()),
                         List.copyOf(missing.values()));
     }
 
@@ -129,7 +131,7 @@ record ConfiguredTopology(
     private static String summary(Set<String> names) {
         String first = names.stream().limit(MAX_NAMES_IN_STATUS).collect(Collectors.joining(", "));
         int more = names.size() - MAX_NAMES_IN_STATUS;
-        return more > 0 ? first + " and " + more + " additional topics" : first;
+        return more > 0 ? first + " and " + more + " more" : first;
     }
 
     /** Returns the error for a member that reports a task which does not exist, or null. */
@@ -143,11 +145,11 @@ record ConfiguredTopology(
                 Integer count = taskCounts.get(task.subtopologyId());
                 if (count == null) {
                     return StreamsRequestCheck.invalid(
-                            "Subtopology " + task.subtopologyId() + " does not exist in the topology.");
+                            "The member reports a task of the unknown subtopology " + task.subtopologyId() + ".");
                 }
                 if (task.partition() < 0 || task.partition() >= count) {
-                    return StreamsRequestCheck.invalid("Task " + task.partition() + " for subtopology "
-                            + task.subtopologyId() + " is invalid. Number of tasks for this subtopology: " + count);
+                    return StreamsRequestCheck.invalid("The member reports task " + task.partition()
+                            + " of subtopology " + task.subtopologyId() + ", which has only " + count + " tasks.");
                 }
             }
         }

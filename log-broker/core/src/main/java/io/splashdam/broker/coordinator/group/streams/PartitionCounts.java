@@ -58,18 +58,16 @@ final class PartitionCounts {
                 }
             }
             if (remaining.size() == waiting.size()) {
-                return "Failed to compute number of partitions for all repartition topics. There may be loops in the"
-                        + " topology that cannot be resolved.";
+                return "The repartition topics get no partition counts. Check the topology for a cycle.";
             }
             waiting = remaining;
         }
         if (!derived.keySet().containsAll(repartitionTopics)) {
-            return "Failed to compute number of partitions for all repartition topics, because a repartition source"
-                    + " topic is never used as a sink topic.";
+            return "The topology reads a repartition topic that it never writes, so the partition count is unknown.";
         }
         for (Subtopology subtopology : subtopologies) {
             if (subtopology.inputTopics().isEmpty()) {
-                return "No source topics found for subtopology " + subtopology.id();
+                return "Subtopology " + subtopology.id() + " reads no topic. Give it a source.";
             }
         }
         return null;
@@ -117,14 +115,14 @@ final class PartitionCounts {
         SortedMap<String, Integer> sources = counts(topics, topic -> !repartitionTopics.contains(topic));
         SortedMap<String, Integer> binding = sources.isEmpty() ? counts(topics, fixed::contains) : sources;
         if (Set.copyOf(binding.values()).size() > 1) {
-            return "Following topics do not have the same number of partitions: [" + (sources.isEmpty() ? all : sources)
-                    + "]";
+            return "Joined topics need equal partition counts, but have " + (sources.isEmpty() ? all : sources)
+                    + ". Repartition one side.";
         }
         int count = binding.isEmpty() ? freeCount(all.values()) : actual(binding.firstKey());
         for (String topic : topics) {
             if (fixed.contains(topic) && actual(topic) != count) {
-                return "Number of partitions [" + actual(topic) + "] of repartition topic [" + topic
-                        + "] doesn't match number of partitions [" + count + "] of the source topic.";
+                return "Repartition topic " + topic + " is set to " + actual(topic)
+                        + " partitions, but is joined with a topic that has " + count + ". Use equal counts.";
             }
             if (repartitionTopics.contains(topic)) {
                 derived.put(topic, count);

@@ -76,7 +76,7 @@ public final class StreamsHeartbeat {
         Topology offered = request.topology();
         if (offered != null && offered.epoch() >= topology.epoch() && !offered.isSameAs(topology)) {
             return StreamsRequestCheck.invalid(
-                    "Topology updates are not supported yet. Stop all instances before you start the changed application.");
+                    "The topology differs from that of the running group. Stop all instances before you start the changed application.");
         }
         ConfiguredTopology configured = state.configured(topology, image);
         GroupError groupError = configured.check(request.owned());
@@ -90,8 +90,8 @@ public final class StreamsHeartbeat {
         if (metadata.topologyEpoch() < topology.epoch()) {
             status(
                     Code.STALE_TOPOLOGY,
-                    "The member's topology epoch " + metadata.topologyEpoch() + " is behind the group's topology epoch "
-                            + topology.epoch() + ".");
+                    "The member runs topology epoch " + metadata.topologyEpoch() + ", but the group has reached "
+                            + topology.epoch() + ". Update this instance.");
         }
         updateEpoch(configured);
         updateTargets(configured);
@@ -137,11 +137,15 @@ public final class StreamsHeartbeat {
     private void updateTargets(ConfiguredTopology configured) {
         StreamsGroup group = draft.group();
         if (state.isInInitialDelay(now)) {
-            status(Code.ASSIGNMENT_DELAYED, "Assignment delayed due to the configured initial rebalance delay.");
+            status(
+                    Code.ASSIGNMENT_DELAYED,
+                    "Tasks are assigned after the initial wait of group.streams.initial.rebalance.delay.ms.");
         } else if (group.assignmentEpoch() < group.epoch()) {
             long lastMs = group.assignmentTimestampMs();
             if (lastMs > 0 && now.nowMs() - now.toMonotonicMs(lastMs) < settings.assignmentIntervalMs()) {
-                status(Code.ASSIGNMENT_DELAYED, "Assignment delayed due to the configured assignment interval.");
+                status(
+                        Code.ASSIGNMENT_DELAYED,
+                        "Tasks are assigned again when group.streams.assignment.interval.ms has passed.");
             } else {
                 assign(group, configured);
             }
@@ -261,8 +265,8 @@ public final class StreamsHeartbeat {
         if (state.shutdownRequestedBy() != null) {
             status(
                     Code.SHUTDOWN_APPLICATION,
-                    "Streams group member " + state.shutdownRequestedBy()
-                            + " encountered a fatal error and requested a shutdown for the entire application.");
+                    "Member " + state.shutdownRequestedBy()
+                            + " has asked all instances to stop. Its log has the reason.");
         }
         List<String> missing = settings.rackAwareTags().stream()
                 .filter(tag -> !metadata.clientTags().containsKey(tag))
@@ -270,8 +274,8 @@ public final class StreamsHeartbeat {
         if (!missing.isEmpty()) {
             status(
                     Code.MISSING_CLIENT_TAGS,
-                    "Missing required client tags for rack-aware standby assignment: " + missing
-                            + ". Configure them via 'client.tag.<tagKey>' in your Streams config.");
+                    "The member lacks the tags " + missing
+                            + ", by which standby tasks are placed. Set client.tag.NAME for each.");
         }
     }
 

@@ -35,7 +35,7 @@ public final class StreamsMembership {
                 ? null
                 : new GroupError(
                         ErrorCode.GROUP_MAX_SIZE_REACHED,
-                        "The streams group has reached its maximum capacity of " + maxSize + " members.");
+                        "The group is full with " + maxSize + " members. Stop one, or raise group.streams.max.size.");
     }
 
     private static @Nullable GroupError checkReleased(StreamsMember holder, StreamsHeartbeatRequest request) {
@@ -43,9 +43,8 @@ public final class StreamsMembership {
                 ? null
                 : new GroupError(
                         ErrorCode.UNRELEASED_INSTANCE_ID,
-                        "Static member " + request.memberId() + " with instance id " + request.instanceId()
-                                + " cannot join the group because the instance id is owned by " + holder.memberId()
-                                + " member.");
+                        "Member " + holder.memberId() + " still uses the instance id " + request.instanceId() + ", so "
+                                + request.memberId() + " cannot join. Give each instance its own group.instance.id.");
     }
 
     private static @Nullable GroupError checkEpoch(CurrentTasks current, StreamsHeartbeatRequest request) {
@@ -57,14 +56,13 @@ public final class StreamsMembership {
                 && current.assigned().containsAll(owned);
         return epoch == current.epoch() || hasMissedResponse
                 ? null
-                : fenced("The streams group member has a " + (epoch > current.epoch() ? "greater" : "smaller")
-                        + " member epoch (" + epoch + ") than the one known by the group coordinator ("
-                        + current.epoch() + ").");
+                : fenced("The heartbeat has the member epoch " + epoch + ", but the coordinator expects "
+                        + current.epoch() + ".");
     }
 
     static GroupError fenced(String reason) {
         return new GroupError(
-                ErrorCode.FENCED_MEMBER_EPOCH, reason + " The member must abandon all its partitions and rejoin.");
+                ErrorCode.FENCED_MEMBER_EPOCH, reason + " Release the assignment, and join again with epoch 0.");
     }
 
     /** Gives the metadata and the tasks of a static member that was away to the member that rejoins in its place. */

@@ -29,7 +29,7 @@ public final class StreamsRequestCheck {
         if (topology != null
                 && topology.subtopologies().stream()
                         .anyMatch(each -> !each.sourceRegexes().isEmpty())) {
-            return invalid("Regular expressions for source topics are not supported yet.");
+            return invalid("This broker cannot match source topics by a pattern. Name the topics.");
         }
         String flaw = flawOfNames(request);
         if (flaw == null) {
@@ -48,16 +48,16 @@ public final class StreamsRequestCheck {
 
     private static @Nullable String flawOfNames(StreamsHeartbeatRequest request) {
         if (request.memberId().isBlank()) {
-            return "MemberId can't be empty.";
+            return "The member id is empty. Send the same id in each heartbeat.";
         }
         if (request.groupId().isBlank()) {
-            return "GroupId can't be empty.";
+            return "The group id is empty. Set application.id.";
         }
         if (request.instanceId() != null && request.instanceId().isBlank()) {
-            return "InstanceId can't be empty.";
+            return "The instance id is empty. Set group.instance.id to a name, or remove it.";
         }
         if (request.rackId() != null && request.rackId().isBlank()) {
-            return "RackId can't be empty.";
+            return "The rack id is empty. Send a name or null.";
         }
         return names(request).allMatch(name -> name == null || RecordString.fits(name))
                 ? null
@@ -93,18 +93,18 @@ public final class StreamsRequestCheck {
 
     private static @Nullable String flawOfJoin(StreamsHeartbeatRequest request) {
         if (request.rebalanceTimeoutMs() == -1) {
-            return "RebalanceTimeoutMs must be provided in first request.";
+            return "The joining member sent no rebalance timeout. Send it with member epoch 0.";
         }
         if (request.activeTasks() == null || !request.activeTasks().isEmpty()) {
-            return "ActiveTasks must be empty when (re-)joining.";
+            return "A joining member owns no active tasks. Send an empty list with member epoch 0.";
         }
         if (request.standbyTasks() == null || !request.standbyTasks().isEmpty()) {
-            return "StandbyTasks must be empty when (re-)joining.";
+            return "A joining member owns no standby tasks. Send an empty list with member epoch 0.";
         }
         if (request.warmupTasks() == null || !request.warmupTasks().isEmpty()) {
-            return "WarmupTasks must be empty when (re-)joining.";
+            return "A joining member owns no warm-up tasks. Send an empty list with member epoch 0.";
         }
-        return request.topology() == null ? "Topology must be non-null when (re-)joining." : null;
+        return request.topology() == null ? "The joining member sent no topology. Send it with member epoch 0." : null;
     }
 
     private static @Nullable String flawOfMember(StreamsHeartbeatRequest request) {
@@ -113,14 +113,16 @@ public final class StreamsRequestCheck {
             return "InstanceId can't be null.";
         }
         if (request.memberEpoch() < CurrentAssignment.LEAVE_GROUP_STATIC_MEMBER_EPOCH) {
-            return "MemberEpoch is " + request.memberEpoch() + ", but must be greater than or equal to -2.";
+            return "The member epoch " + request.memberEpoch() + " has no meaning. The lowest is -2.";
         }
         boolean hasTasks =
                 request.activeTasks() != null || request.standbyTasks() != null || request.warmupTasks() != null;
         if (hasTasks && request.owned() == null) {
-            return "If one task-type is non-null, all must be non-null.";
+            return "Some lists of tasks are missing. Send active, standby and warm-up tasks together.";
         }
-        return request.topology() == null ? null : "Topology can only be provided when (re-)joining.";
+        return request.topology() == null
+                ? null
+                : "The member sent a topology after it had joined. Send it only with member epoch 0.";
     }
 
     private static @Nullable String flawOf(Topology topology) {
@@ -136,14 +138,14 @@ public final class StreamsRequestCheck {
                 return flaw;
             }
         }
-        return topology.epoch() < 0 ? "Topology epoch must be non-negative." : null;
+        return topology.epoch() < 0 ? "The topology epoch " + topology.epoch() + " is negative. Start at 0." : null;
     }
 
     private static @Nullable String flawOf(Subtopology subtopology) {
         for (InternalTopic topic : subtopology.changelogs()) {
             if (topic.partitions() != 0) {
-                return "Changelog topic " + topic.name() + " must have an undefined partition count, but it is set to "
-                        + topic.partitions() + ".";
+                return "Changelog " + topic.name() + " asks for " + topic.partitions()
+                        + " partitions. Send 0, because the coordinator derives the count.";
             }
         }
         Set<String> names = new HashSet<>();
