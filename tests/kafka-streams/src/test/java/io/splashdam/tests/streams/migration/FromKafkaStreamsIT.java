@@ -24,26 +24,27 @@ class FromKafkaStreamsIT {
     Path temp;
 
     @Test
-    void theWordCountOfTheGuideRunsWithOtherImports() throws Exception {
+    void aProgramForKafkaStreamsRunsWithOtherImports() throws Exception {
         try (Program program = Program.of("WordCountApplication", temp);
                 Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            for (String topic : List.of("TextLinesTopic", "TextLinesTopic-2", "WordsWithCountsTopic")) {
+            for (String topic : List.of("searches", "clicks", "missed-words")) {
                 splashdam.client().createTopicIfAbsent(topic, 2, Map.of());
             }
-            try (var lines = TopicWriter.of(splashdam, "TextLinesTopic", Serdes.String(), Serdes.String())) {
-                lines.write(null, "All streams lead to Kafka", 1);
-                lines.write(null, "hello kafka streams", 2);
+            try (var searches = TopicWriter.of(splashdam, "searches", Serdes.String(), Serdes.String())) {
+                searches.write(null, "0;red,kettle", 1);
+                searches.write(null, "12;red,mug", 2);
+                searches.write(null, "0;small,copper,kettle", 3);
             }
             String bootstrap = splashdam.listen(0);
             String state = temp.resolve("state").toString();
             CompletableFuture<Object> main =
                     CompletableFuture.supplyAsync(() -> program.ours("main", (Object) new String[] {bootstrap, state}));
             await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(TopicReader.latest(
-                                    splashdam, "WordsWithCountsTopic", Serdes.String(), Serdes.Long()))
+                    .untilAsserted(() -> assertThat(
+                                    TopicReader.latest(splashdam, "missed-words", Serdes.String(), Serdes.Long()))
                             .containsExactlyInAnyOrderEntriesOf(
-                                    Map.of("all", 1L, "streams", 2L, "lead", 1L, "to", 1L, "kafka", 2L, "hello", 1L)));
-            assertThat(program.ours("count", "kafka")).isEqualTo(2L);
+                                    Map.of("red", 1L, "kettle", 2L, "small", 1L, "copper", 1L)));
+            assertThat(program.ours("count", "kettle")).isEqualTo(2L);
             program.ours("stop");
             main.get(30, TimeUnit.SECONDS);
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the topologies of Kafka Streams' guide with other imports, and compares the results. */
+/** Runs programs for Kafka Streams with other imports, and compares the results. */
 class ProgramsTest {
     @TempDir
     Path temp;
@@ -26,7 +26,7 @@ class ProgramsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DslGuide", "ProcessorGuide", "StoresGuide"})
-    void aTopologyOfTheGuideDoesTheSameWithOtherImports(String name) throws IOException {
+    void aTopologyDoesTheSameWithOtherImports(String name) throws IOException {
         try (Program program = Program.of(name, temp)) {
             Oracle.compare(new Case(
                             name,
