@@ -43,8 +43,7 @@ final class SettingRules {
             throw new ConfigException(
                     SettingNames.TOPOLOGY_OPTIMIZATION_CONFIG,
                     text,
-                    "it is not a valid optimization config; expected none, all, or some of "
-                            + new TreeSet<>(OPTIMIZATIONS));
+                    "expected none, all, or some of " + new TreeSet<>(OPTIMIZATIONS));
         }
         return chosen;
     }
@@ -65,8 +64,8 @@ final class SettingRules {
 
     private static void checkTags(Map<String, String> tags, List<String> used) {
         if (tags.size() > SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE) {
-            throw new ConfigException("At most " + SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE
-                    + " client tags can be specified using client.tag. prefix.");
+            throw new ConfigException("There are " + tags.size() + " client.tag.* settings; keep at most "
+                    + SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE);
         }
         if (!tags.keySet().containsAll(used)) {
             throw new ConfigException(
@@ -95,8 +94,8 @@ final class SettingRules {
         if (ConfigDef.parseType(TRANSACTION_TIMEOUT, given, ConfigDef.Type.INT) instanceof Integer timeoutMs
                 && timeoutMs < intervalMs) {
             throw new IllegalArgumentException(
-                    "Transaction timeout " + timeoutMs + " was set lower than streams commit interval " + intervalMs
-                            + ". Lower commit.interval.ms, or raise " + TRANSACTION_TIMEOUT + ".");
+                    "Transactions would time out after " + timeoutMs + " ms, before their commit after " + intervalMs
+                            + " ms. Lower commit.interval.ms, or raise " + TRANSACTION_TIMEOUT + ".");
         }
     }
 

@@ -102,7 +102,8 @@ public class TestOutputTopic<K, V> {
         while (!isEmpty()) {
             KeyValue<K, V> record = readKeyValue();
             if (record.key == null) {
-                throw new IllegalStateException("Null keys not allowed with readKeyValuesToMap method");
+                throw new IllegalStateException(
+                        "A record has no key and does not fit into a map; use readKeyValuesToList()");
             }
             last.put(record.key, record.value);
         }

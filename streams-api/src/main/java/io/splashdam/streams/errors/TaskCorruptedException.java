@@ -29,7 +29,7 @@ public class TaskCorruptedException extends StreamsException {
     }
 
     private static String message(Set<TaskId> tasks) {
-        return "Tasks " + tasks + " are corrupted and hence need to be re-initialized";
+        return "The state of the tasks " + tasks + " is damaged and has to be restored";
     }
 
     /** Returns the tasks. */

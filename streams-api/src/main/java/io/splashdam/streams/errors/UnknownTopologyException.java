@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Reports that a named topology does not exist. It is never thrown, because named topologies are not supported. */
 public class UnknownTopologyException extends StreamsException {
     private static final long serialVersionUID = 1L;
-    private static final String REASON = " due to being unable to locate a Topology named ";
+    private static final String REASON = "; there is no topology ";
 
     /** Creates an exception with a message and the name of the topology. */
     public UnknownTopologyException(String message, String namedTopology) {

@@ -36,7 +36,8 @@ public class JoinWindows extends Windows<Window> {
         this.afterMs = afterMs;
         this.graceMs = graceMs;
         if (beforeMs + afterMs < 0) {
-            throw new IllegalArgumentException("Window interval (ie, beforeMs+afterMs) must not be negative.");
+            throw new IllegalArgumentException("A join window of " + beforeMs + " ms before and " + afterMs
+                    + " ms after is empty; their sum must be at least 0");
         }
         if (graceMs < 0) {
             throw new IllegalArgumentException("Grace period must not be negative.");
@@ -79,8 +80,8 @@ public class JoinWindows extends Windows<Window> {
     @Deprecated
     public JoinWindows grace(Duration afterWindowEnd) {
         if (enableSpuriousResultFix) {
-            throw new IllegalStateException("Cannot call grace() after setting grace value via"
-                    + " ofTimeDifferenceAndGrace or ofTimeDifferenceWithNoGrace.");
+            throw new IllegalStateException("These windows already have a grace period of " + graceMs
+                    + " ms; set it with ofTimeDifferenceAndGrace() instead of grace()");
         }
         return new JoinWindows(beforeMs, afterMs, ms(afterWindowEnd, "afterWindowEnd"), false);
     }

@@ -213,7 +213,8 @@ public class Materialized<K, V, S extends StateStore> {
     public Materialized<K, V, S> withStoreType(DslStoreSuppliers storeSuppliers) {
         Objects.requireNonNull(storeSuppliers, "storeSuppliers cannot be null");
         if (storeSupplier != null) {
-            throw new IllegalArgumentException("Cannot set store type when store supplier is pre-configured.");
+            throw new IllegalArgumentException(
+                    "The supplier of store " + storeSupplier.name() + " determines its type; leave withStoreType out");
         }
         dslStoreSuppliers = storeSuppliers;
         return this;

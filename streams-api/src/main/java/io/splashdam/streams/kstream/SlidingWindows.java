@@ -65,6 +65,6 @@ public final class SlidingWindows {
 
     @Override
     public String toString() {
-        return "SlidingWindows{, sizeMs=" + timeDifferenceMs + ", graceMs=" + graceMs + "}";
+        return "SlidingWindows{timeDifferenceMs=" + timeDifferenceMs + ", graceMs=" + graceMs + "}";
     }
 }

@@ -29,12 +29,12 @@ public final class TimeWindows extends Windows<TimeWindow> {
         this.advanceMs = advanceMs;
         this.graceMs = graceMs;
         if (sizeMs <= 0) {
-            throw new IllegalArgumentException("Window size (sizeMs) must be larger than zero.");
+            throw new IllegalArgumentException("The window size is " + sizeMs + " ms; use at least 1 ms");
         }
         if (advanceMs <= 0 || advanceMs > sizeMs) {
-            throw new IllegalArgumentException(("Window advancement interval should be more than zero and less than"
-                            + " window duration which is %d ms, but given advancement interval is: %d ms")
-                    .formatted(sizeMs, advanceMs));
+            throw new IllegalArgumentException(
+                    ("Windows of %d ms cannot advance by %d ms; use a step between 1 ms and their size")
+                            .formatted(sizeMs, advanceMs));
         }
         if (graceMs < 0) {
             throw new IllegalArgumentException("Grace period must not be negative.");
@@ -101,6 +101,6 @@ public final class TimeWindows extends Windows<TimeWindow> {
 
     @Override
     public String toString() {
-        return "TimeWindows{, sizeMs=" + sizeMs + ", advanceMs=" + advanceMs + ", graceMs=" + graceMs + "}";
+        return "TimeWindows{sizeMs=" + sizeMs + ", advanceMs=" + advanceMs + ", graceMs=" + graceMs + "}";
     }
 }

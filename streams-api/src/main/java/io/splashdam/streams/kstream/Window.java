@@ -11,10 +11,10 @@ public abstract class Window {
     /** Creates a window. Throws an {@link IllegalArgumentException} if the start is negative or after the end. */
     public Window(long startMs, long endMs) {
         if (startMs < 0) {
-            throw new IllegalArgumentException("Window startMs time cannot be negative.");
+            throw new IllegalArgumentException("A window cannot start at " + startMs + "; the earliest time is 0");
         }
         if (endMs < startMs) {
-            throw new IllegalArgumentException("Window endMs time cannot be smaller than window startMs time.");
+            throw new IllegalArgumentException("A window cannot end at " + endMs + ", before its start at " + startMs);
         }
         this.startMs = startMs;
         this.endMs = endMs;
@@ -54,7 +54,7 @@ public abstract class Window {
     protected final void expectKindOf(Window other) {
         if (other.getClass() != getClass()) {
             throw new IllegalArgumentException(
-                    "Cannot compare windows of different type. Other window has type " + other.getClass() + ".");
+                    "Expected a window of " + getClass() + " to compare with, but found one of " + other.getClass());
         }
     }
 

@@ -130,10 +130,12 @@ public class MockProcessorContext extends MockTask implements ProcessorContext {
 
     private Cancellable capture(CapturedPunctuator captured) {
         if (captured.getIntervalMs() < 1) {
-            throw new IllegalArgumentException("The minimum supported scheduling interval is 1 millisecond.");
+            throw new IllegalArgumentException(
+                    "The punctuation interval is " + captured.getIntervalMs() + " ms; use at least 1 ms");
         }
         if (captured.startTime != null && captured.startTime.isBefore(Instant.EPOCH)) {
-            throw new IllegalArgumentException("The minimum supported start time is Instant.EPOCH.");
+            throw new IllegalArgumentException(
+                    "Punctuations cannot start at " + captured.startTime + "; use a time since 1970");
         }
         punctuators.add(captured);
         return captured::cancel;

@@ -36,7 +36,7 @@ public interface StateStore {
      */
     default Position getPosition() {
         throw new UnsupportedOperationException(
-                "getPosition is not implemented by this StateStore (" + getClass() + ")");
+                getClass().getName() + " has no position; override getPosition() to answer queries");
     }
 
     /**

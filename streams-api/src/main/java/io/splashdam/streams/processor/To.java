@@ -54,7 +54,7 @@ public class To {
     /** Throws an {@link UnsupportedOperationException}, because this object is mutable. */
     @Override
     public int hashCode() {
-        throw new UnsupportedOperationException("To is unsafe for use in Hash collections");
+        throw new UnsupportedOperationException("A To is mutable and has no hash code; do not use it as a key");
     }
 
     @Override

@@ -52,7 +52,8 @@ final class PartitionResult<R> implements QueryResult<R> {
     @Override
     public FailureReason getFailureReason() {
         if (reason == null) {
-            throw new IllegalArgumentException("Cannot get failure reason because this query did not fail.");
+            throw new IllegalArgumentException(
+                    "The query has succeeded and has no failure reason; check isFailure() first");
         }
         return reason;
     }
@@ -60,7 +61,8 @@ final class PartitionResult<R> implements QueryResult<R> {
     @Override
     public String getFailureMessage() {
         if (reason == null) {
-            throw new IllegalArgumentException("Cannot get failure message because this query did not fail.");
+            throw new IllegalArgumentException(
+                    "The query has succeeded and has no failure message; check isFailure() first");
         }
         return message;
     }
@@ -69,7 +71,7 @@ final class PartitionResult<R> implements QueryResult<R> {
     public @Nullable R getResult() {
         if (reason != null) {
             throw new IllegalArgumentException(
-                    "Cannot get result for failed query. Failure is " + reason + ": " + message);
+                    "The query has failed with " + reason + " (" + message + "); check isSuccess() first");
         }
         return result;
     }

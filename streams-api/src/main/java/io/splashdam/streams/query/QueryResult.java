@@ -22,7 +22,7 @@ public interface QueryResult<R> {
     static <R> QueryResult<R> forUnknownQueryType(Query<R> query, StateStore store) {
         return forFailure(
                 FailureReason.UNKNOWN_QUERY_TYPE,
-                "This store (" + store.getClass() + ") doesn't know how to execute the given query (" + query + ").");
+                store.getClass().getName() + " does not support the query " + query + "; use another type of query");
     }
 
     /**
@@ -33,9 +33,11 @@ public interface QueryResult<R> {
     static <R> QueryResult<R> notUpToBound(
             Position currentPosition, PositionBound positionBound, @Nullable Integer partition) {
         String subject = partition == null
-                ? "The store is not initialized yet, so it"
-                : "For store partition " + partition + ", the current position " + currentPosition;
-        return forFailure(FailureReason.NOT_UP_TO_BOUND, subject + " is not yet up to the bound " + positionBound);
+                ? "The store is not open and"
+                : "Partition " + partition + " is at " + currentPosition + " and";
+        return forFailure(
+                FailureReason.NOT_UP_TO_BOUND,
+                subject + " has not reached " + positionBound + "; repeat the query later");
     }
 
     /** Adds a line that describes how the query has run. */

@@ -125,7 +125,7 @@ public class StateQueryRequest<R> {
      */
     public Set<Integer> getPartitions() {
         if (partitions == null) {
-            throw new IllegalStateException("Cannot list partitions of an 'all partitions' request");
+            throw new IllegalStateException("The request names no partitions; check isAllPartitions() first");
         }
         return partitions;
     }

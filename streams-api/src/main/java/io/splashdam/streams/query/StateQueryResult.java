@@ -40,7 +40,7 @@ public class StateQueryResult<R> {
             }
             if (only != null) {
                 throw new IllegalArgumentException(
-                        "The query did not return exactly one partition result: " + partitionResults);
+                        "Several partitions have a result; use getPartitionResults(): " + partitionResults);
             }
             only = result;
         }

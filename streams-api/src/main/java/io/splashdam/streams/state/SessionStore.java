@@ -20,6 +20,7 @@ public interface SessionStore<K, V> extends StateStore, ReadOnlySessionStore<K, 
      * and in milliseconds since 1970. The built-in stores support this; by default it is not supported.
      */
     default KeyValueIterator<Windowed<K>, V> findSessions(long earliestSessionEndTime, long latestSessionEndTime) {
-        throw new UnsupportedOperationException("This API is not supported by this implementation of SessionStore.");
+        throw new UnsupportedOperationException(
+                getClass().getName() + " cannot find sessions by their end; override findSessions(long, long)");
     }
 }

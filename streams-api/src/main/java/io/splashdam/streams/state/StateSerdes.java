@@ -124,13 +124,10 @@ public final class StateSerdes<K, V> {
         try {
             return serializer.serialize(topic, headers, object);
         } catch (ClassCastException e) {
-            String type = object == null
-                    ? "unknown because " + what + " is null"
-                    : object.getClass().getName();
+            String type = object == null ? "null" : object.getClass().getName();
             throw new StreamsException(
-                    "A serializer (" + serializer.getClass().getName() + ") is not compatible to the actual " + what
-                            + " type (" + what + " type: " + type
-                            + "). Change the default Serdes in StreamConfig or provide correct Serdes via method parameters.",
+                    serializer.getClass().getName() + " cannot serialize a " + what + " of the type " + type
+                            + "; pass a matching serde, or change default." + what + ".serde",
                     e);
         }
     }

@@ -17,7 +17,7 @@ record ActivePartition(StreamThread thread, KeyValueStore store, int partition, 
 
     private RuntimeException closed() {
         String message = "Partition " + partition + " of store " + store.name() + " is no longer on " + thread.name()
-                + " and may have migrated to another instance";
+                + "; look up which instance has it now";
         return thread.hasEnded()
                 ? new StateStoreNotAvailableException(message)
                 : new StateStoreMigratedException(message);

@@ -66,7 +66,7 @@ public final class GroupSettingsParser {
         }
         if (!FoundSources.patterns(topology).isEmpty()) {
             throw new UnsupportedOperationException(
-                    "Pattern subscriptions are not supported with the STREAMS protocol. Set group.protocol=classic, or name the topics.");
+                    "group.protocol=streams cannot read topics by a pattern. Set group.protocol=classic, or name the topics.");
         }
         KafkaCluster.checkStreamsProtocol();
         return GroupProtocol.STREAMS;

@@ -77,8 +77,8 @@ public final class StoreQueries {
         if (request.isRequireActive() && !partition.isActive()) {
             return QueryResult.forFailure(
                     FailureReason.NOT_ACTIVE,
-                    "The query requires a running active task, but partition " + partition.number()
-                            + " is a standby or is being restored");
+                    "Partition " + partition.number()
+                            + " is a standby or is being restored; repeat the query, or leave out requireActive()");
         }
         PositionBound bound = request.isRequireActive() ? PositionBound.unbounded() : request.getPositionBound();
         QueryConfig config = new QueryConfig(
@@ -110,10 +110,9 @@ public final class StoreQueries {
             List<StateStore> found = global != null ? List.of(global) : local();
             for (StateStore store : found) {
                 if (!type.accepts(store)) {
-                    throw new InvalidStateStoreException(
-                            "Cannot get state store " + storeName + " because the queryable store type "
-                                    + type.getClass().getName() + " does not accept "
-                                    + store.getClass().getName());
+                    throw new InvalidStateStoreException("Store " + storeName + " is a "
+                            + store.getClass().getName() + ", which "
+                            + type.getClass().getName() + " does not accept; choose another QueryableStoreType");
                 }
             }
             return (List<T>) found;
@@ -121,8 +120,9 @@ public final class StoreQueries {
 
         private List<StateStore> local() {
             if (!wanted.staleStoresEnabled() && !partitions.isRunning()) {
-                throw new StreamsRebalancingException("Cannot get state store " + wanted.storeName()
-                        + " while stores are restored or reassigned; repeat the query, or enable stale stores");
+                throw new StreamsRebalancingException(
+                        "Store " + wanted.storeName()
+                                + " is not available while stores are restored or reassigned; repeat the query, or enable stale stores");
             }
             Integer number = wanted.partition();
             List<StateStore> found = partitions.all().stream()
@@ -132,10 +132,10 @@ public final class StoreQueries {
                     .toList();
             if (found.isEmpty()) {
                 throw number != null
-                        ? new InvalidStateStorePartitionException("The specified partition " + number + " for store "
-                                + wanted.storeName() + " does not exist.")
-                        : new InvalidStateStoreException(
-                                "The state store, " + wanted.storeName() + ", may have migrated to another instance.");
+                        ? new InvalidStateStorePartitionException("This instance has no partition " + number
+                                + " of store " + wanted.storeName() + "; find its host with queryMetadataForKey()")
+                        : new InvalidStateStoreException("This instance has no partition of store " + wanted.storeName()
+                                + "; find its hosts with streamsMetadataForStore()");
             }
             return found;
         }

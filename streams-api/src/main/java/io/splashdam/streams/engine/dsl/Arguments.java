@@ -25,9 +25,9 @@ public final class Arguments {
      * @throws IllegalArgumentException if it is null or too long
      */
     public static long ms(@Nullable Duration duration, String parameter) {
-        String invalid = "Invalid value for parameter \"" + parameter + "\" (value was: " + duration + "): ";
+        String invalid = parameter + " is " + duration + ", but ";
         if (duration == null) {
-            throw new IllegalArgumentException(invalid + "it cannot be null");
+            throw new IllegalArgumentException(invalid + "a duration is required");
         }
         try {
             return duration.toMillis();
@@ -47,7 +47,7 @@ public final class Arguments {
         Object first = supplier.get();
         if (first == supplier.get()) {
             throw new IllegalArgumentException(supplier.getClass().getName()
-                    + " returns the same object twice; #get() must return a new object each time it is called.");
+                    + " returns the same object twice; create a new one in each call of get()");
         }
     }
 }

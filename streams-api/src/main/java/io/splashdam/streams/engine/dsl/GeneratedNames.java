@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.topology.TopologyGraph;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,18 +26,20 @@ public final class GeneratedNames {
         Stream<String> changelogs = graph.stores().values().stream()
                 .filter(StoreSpec::hasOwnChangelog)
                 .map(store -> store.name() + "-changelog");
-        String found = line("changelog topic(s)", changelogs)
-                + line("state store(s)", graph.stores().keySet().stream())
-                + line("repartition topic(s)", graph.repartitions().keySet().stream());
+        String found = Stream.of(
+                        listed("changelog topics", changelogs),
+                        listed("state stores", graph.stores().keySet().stream()),
+                        listed("repartition topics", graph.repartitions().keySet().stream()))
+                .filter(list -> !list.isEmpty())
+                .collect(Collectors.joining(", "));
         if (!found.isEmpty()) {
-            throw new TopologyException(found);
+            throw new TopologyException("ensure.explicit.internal.resource.naming forbids the generated names of the "
+                    + found + "; name them with Materialized, Grouped, Repartitioned or StreamJoined");
         }
     }
 
-    private static String line(String kind, Stream<String> names) {
+    private static String listed(String kind, Stream<String> names) {
         List<String> generated = names.filter(GENERATED.asPredicate()).toList();
-        return generated.isEmpty()
-                ? ""
-                : "Following %s has not been named: %s%n".formatted(kind, String.join(", ", generated));
+        return generated.isEmpty() ? "" : kind + " " + generated;
     }
 }

@@ -109,9 +109,8 @@ public final class MaterializedStores {
             return neededMs;
         }
         if (retention.toMillis() < neededMs) {
-            throw new IllegalArgumentException(
-                    "The retention period of the window store " + store + " must be no smaller than " + needs
-                            + ". Got retention=[" + retention.toMillis() + "], needed=[" + neededMs + "]");
+            throw new IllegalArgumentException("Store " + store + " has a retention of " + retention.toMillis()
+                    + " ms, but needs " + neededMs + " ms (" + needs + "); raise it with withRetention()");
         }
         return retention.toMillis();
     }

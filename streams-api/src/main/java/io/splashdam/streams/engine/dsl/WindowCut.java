@@ -106,7 +106,7 @@ sealed interface WindowCut {
 
         @Override
         public String needs() {
-            return "its window size plus the grace period";
+            return "window size + grace period";
         }
 
         @Override
@@ -118,8 +118,8 @@ sealed interface WindowCut {
                 return new StoreSpec(
                         name, ValueLayout.TIMESTAMPED, true, StoreShape.windowByStart(retentionMs, time.advanceMs()));
             }
-            throw new IllegalArgumentException("ON_WINDOW_CLOSE strategy is only supported for TimeWindows and"
-                    + " SlidingWindows, but these are " + windows + "; use suppress()");
+            throw new IllegalArgumentException("Results cannot be emitted ON_WINDOW_CLOSE for " + windows
+                    + "; use TimeWindows, SlidingWindows or suppress()");
         }
 
         @Override
@@ -156,7 +156,7 @@ sealed interface WindowCut {
 
         @Override
         public String needs() {
-            return "twice its window time difference plus the grace period";
+            return "2 * time difference + grace period";
         }
 
         @Override
@@ -180,7 +180,7 @@ sealed interface WindowCut {
 
         @Override
         public String needs() {
-            return "its session inactivity gap plus the grace period";
+            return "inactivity gap + grace period";
         }
 
         @Override

@@ -117,14 +117,13 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
 
     private static long checkedGraceMs(Duration grace, DslTable<?, ?> table) {
         if (!table.origin().isVersioned()) {
-            throw new IllegalArgumentException(
-                    "KTable must be versioned to use a grace period in a stream table join; keep " + table.node()
-                            + " in a store made by Stores.persistentVersionedKeyValueStore");
+            throw new IllegalArgumentException("A join with a grace period needs a versioned table; keep "
+                    + table.node() + " in a store made by Stores.persistentVersionedKeyValueStore");
         }
         if (grace.toMillis() > table.origin().historyMs()) {
-            throw new IllegalArgumentException("History retention must be at least grace period, but " + table.node()
-                    + " keeps " + table.origin().historyMs() + " ms and the grace period is " + grace.toMillis()
-                    + " ms");
+            throw new IllegalArgumentException("Table " + table.node() + " keeps its history for "
+                    + table.origin().historyMs() + " ms, but the join's grace period is " + grace.toMillis()
+                    + " ms; keep it at least that long");
         }
         return grace.toMillis();
     }

@@ -99,7 +99,8 @@ public final class ClientConfigs {
             String key = ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
             if (ConfigDef.parseType(key, all.get(key), ConfigDef.Type.INT) instanceof Integer count
                     && count > MAX_IN_FLIGHT_REQUESTS) {
-                throw new ConfigException(key, count, "Can't exceed 5 when exactly-once processing is enabled");
+                throw new ConfigException(
+                        key, count, "exactly_once_v2 allows at most " + MAX_IN_FLIGHT_REQUESTS + "; lower it");
             }
             all.putIfAbsent(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE);
             all.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);

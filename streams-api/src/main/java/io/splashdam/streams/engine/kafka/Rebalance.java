@@ -128,7 +128,7 @@ final class Rebalance {
         if (error != TaskAssignor.AssignmentError.NONE) {
             assignor.onAssignmentComputed(new GroupAssignment(Map.of()), group, error);
             throw new TaskAssignmentException(
-                    "Task assignment with " + assignor.getClass().getName() + " returned an error: " + error);
+                    "The assignment of " + assignor.getClass().getName() + " is invalid: " + error);
         }
         GroupAssignment result = encode(GroupPlan.of(chosen, members, layout.stateful()));
         assignor.onAssignmentComputed(result, group, error);

@@ -98,7 +98,9 @@ public final class AppMetrics implements StreamsMetrics, AutoCloseable {
 
     @Override
     public void removeSensor(Sensor sensor) {
-        registry().removeSensor(Objects.requireNonNull(sensor, "Sensor is null").name());
+        registry()
+                .removeSensor(
+                        Objects.requireNonNull(sensor, "sensor cannot be null").name());
     }
 
     /** Closes the reporters. The metrics can still be read. */

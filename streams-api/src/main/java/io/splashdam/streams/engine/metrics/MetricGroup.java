@@ -34,7 +34,8 @@ public final class MetricGroup implements AutoCloseable {
     static Map<String, String> tags(String... namesAndValues) {
         Map<String, String> tags = new LinkedHashMap<>();
         if (namesAndValues != null && namesAndValues.length % 2 != 0) {
-            throw new IllegalArgumentException("Tags needs to be specified in key-value pairs");
+            throw new IllegalArgumentException(
+                    "Expected a value for each tag, but found " + namesAndValues.length + " names and values");
         }
         for (int i = 0; namesAndValues != null && i < namesAndValues.length; i += 2) {
             tags.put(namesAndValues[i], namesAndValues[i + 1]);

@@ -95,8 +95,8 @@ public final class TransformerContext implements ProcessorContext {
 
     @Override
     public <K, V> void forward(@Nullable K key, @Nullable V value, To to) {
-        throw new StreamsException("ProcessorContext#forward() is not supported from this context;"
-                + " use KStream.process() to forward records");
+        throw new StreamsException(
+                "A value transformer cannot call forward(); use KStream.process() to forward records");
     }
 
     @Override

@@ -39,7 +39,8 @@ final class BuiltInQueries {
                 ? own.query(query, bound, config)
                 : answer(view, access, query, plan, bound);
         if (config.isCollectExecutionInfo()) {
-            result.addExecutionInfo("Handled in " + view.getClass() + " in " + (System.nanoTime() - startNs) + "ns");
+            result.addExecutionInfo(
+                    view.getClass().getName() + " answered in " + (System.nanoTime() - startNs) + " ns");
         }
         return result;
     }

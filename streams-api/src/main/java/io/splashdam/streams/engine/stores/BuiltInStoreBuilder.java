@@ -94,14 +94,14 @@ public final class BuiltInStoreBuilder<T extends StateStore> implements StoreBui
             return versioned;
         }
         throw new IllegalStateException(
-                "VersionedBytesStoreSupplier.get() must return an instance of VersionedBytesStore");
+                "The supplier of a versioned store has created another kind of store; return a VersionedBytesStore");
     }
 
     @Override
     public StoreBuilder<T> withCachingEnabled() {
         if (spec.shape().kind() == StoreShape.Kind.VERSIONED) {
             throw new IllegalStateException(
-                    "Versioned stores do not support caching; leave withCachingEnabled out for " + spec.name());
+                    "Store " + spec.name() + " is versioned and cannot have a cache; leave withCachingEnabled out");
         }
         return this;
     }

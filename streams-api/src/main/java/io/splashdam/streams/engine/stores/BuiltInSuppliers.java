@@ -74,7 +74,7 @@ public final class BuiltInSuppliers {
             }
             if (segmentInterval != null && segmentInterval.toMillis() < 1) {
                 throw new IllegalArgumentException(
-                        "segmentInterval cannot be zero or negative, but is " + segmentInterval + " for store " + name);
+                        "Store " + name + " has the segmentInterval " + segmentInterval + "; use at least 1 ms");
             }
         }
 
@@ -112,9 +112,8 @@ public final class BuiltInSuppliers {
                         + ", but found " + retentionPeriod + " and " + windowSize + " ms");
             }
             if (windowSize > retentionPeriod) {
-                throw new IllegalArgumentException("The retention period of the window store " + name
-                        + " must be no smaller than its window size. Got size=[" + windowSize + "], retention=["
-                        + retentionPeriod + "]");
+                throw new IllegalArgumentException("Store " + name + " has a retention of " + retentionPeriod
+                        + " ms, but windows of " + windowSize + " ms; raise the retention");
             }
         }
 

@@ -95,7 +95,7 @@ abstract class BytesStore implements StateStore {
 
     private StateStores stores() {
         if (stores == null && isPersistent) {
-            throw new InvalidStateStoreException("Store " + name() + " is currently closed");
+            throw new InvalidStateStoreException("Store " + name() + " is not open; use it between init() and close()");
         }
         return stores != null ? stores : open(new MemoryBackend(1));
     }

@@ -34,7 +34,8 @@ public interface TaskStore extends StateStore {
 
     @Override
     default void init(StateStoreContext stateStoreContext, StateStore root) {
-        throw new UnsupportedOperationException("This method may only be called by Kafka Streams");
+        throw new UnsupportedOperationException(
+                "The task opens and closes store " + name() + "; remove this call from the processor");
     }
 
     @Override

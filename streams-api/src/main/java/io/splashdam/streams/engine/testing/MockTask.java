@@ -51,7 +51,7 @@ public abstract class MockTask implements ProcessingContext {
     /** Returns a value that the test must have set, and throws an {@link IllegalStateException} if it is null. */
     protected static <T> T required(@Nullable T value, String what, String setters) {
         if (value == null) {
-            throw new IllegalStateException(what + " must be set before use via " + setters + ".");
+            throw new IllegalStateException(what + " has no value in this mock; call " + setters + " first");
         }
         return value;
     }

@@ -8,7 +8,8 @@ public class TimeWindow extends Window {
     public TimeWindow(long startMs, long endMs) {
         super(startMs, endMs);
         if (startMs == endMs) {
-            throw new IllegalArgumentException("Window endMs must be greater than window startMs.");
+            throw new IllegalArgumentException(
+                    "A time window that starts and ends at " + startMs + " is empty; its end is exclusive");
         }
     }
 

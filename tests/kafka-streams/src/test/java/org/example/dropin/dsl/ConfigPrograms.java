@@ -290,10 +290,17 @@ final class ConfigPrograms {
                         builder.build();
                         return "built";
                     } catch (TopologyException e) {
-                        // Kafka Streams does not list the buffer of suppress as a store.
-                        return e.getMessage().replaceFirst("Following state .*SUPPRESS.*\\R", "");
+                        return "refused " + generatedNames(e.getMessage());
                     }
                 })
+                .toList();
+    }
+
+    /** Returns the generated names in a message. Kafka Streams does not list the buffer of suppress as a store. */
+    private static List<String> generatedNames(String message) {
+        return Stream.of(message.split("[^\\w-]+"))
+                .filter(word -> word.matches(".*-\\d{10}.*"))
+                .filter(name -> !name.contains("SUPPRESS") || name.endsWith("-changelog"))
                 .toList();
     }
 }

@@ -146,7 +146,7 @@ public final class Suppress implements Operator {
         releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - plan.waitMs());
         if (isOverfull() && plan.isShutDownWhenFull()) {
             throw new StreamsException(
-                    ("%s buffer exceeded its max capacity. Currently [%d/%d] records and [%d/%d] bytes."
+                    ("The buffer of %s is full: it holds %d records (limit %d) and %d bytes (limit %d)."
                                     + " Pass a larger BufferConfig to suppress(), or use emitEarlyWhenFull().")
                             .formatted(name, buffer.count(), plan.maxRecords(), buffer.bytes(), plan.maxBytes()));
         }

@@ -136,7 +136,8 @@ final class OwnStoreContext implements ChangelogContext {
             StateStore store, StateRestoreCallback stateRestoreCallback, @Nullable CommitCallback commitCallback) {
         if (registered.putIfAbsent(store.name(), new Registration(store, stateRestoreCallback, commitCallback))
                 != null) {
-            throw new IllegalArgumentException("Store " + store.name() + " has already been registered.");
+            throw new IllegalArgumentException(
+                    "Store " + store.name() + " calls register() twice; call it once, in init()");
         }
     }
 
