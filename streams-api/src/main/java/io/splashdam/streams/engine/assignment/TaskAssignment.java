@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.assignment;
 
+import java.util.stream.Collectors;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Assigns tasks to the members of a group. Has no side effects; the same input always gives the same result.
  *
  * <pre>
- *   tasks with stores, then all others:   1. stay with their owner, up to a fair share
+ *   tasks with stores, then all others:   1. stay with their owner, up to a fair share, evenly of each sub-topology
  *                                         2. go to the member that has most of their state, within its share
- *                                         3. go to the member with the fewest tasks
+ *                                         3. go to the member with the fewest tasks of their sub-topology
  *   standby tasks:                        go to other processes than the active task, with other client tags
  * </pre>
  */
@@ -79,9 +80,8 @@ public final class TaskAssignment {
         int larger = total % loads.size();
         Set<TaskId> unassigned = new TreeSet<>(tasks);
         for (MemberLoad memberLoad : loads.values()) {
-            for (TaskId task : List.copyOf(unassigned)) {
-                boolean mayHaveMore = load.apply(memberLoad) < least || load.apply(memberLoad) == least && larger > 0;
-                if (memberLoad.member.owned().contains(task) && mayHaveMore) {
+            for (TaskId task : inOrderOfKeeping(unassigned, memberLoad.member.owned())) {
+                if (load.apply(memberLoad) < least || load.apply(memberLoad) == least && larger > 0) {
                     larger -= load.apply(memberLoad) == least ? 1 : 0;
                     assign(task, memberLoad);
                     unassigned.remove(task);
@@ -102,12 +102,32 @@ public final class TaskAssignment {
         }
     }
 
+    /**
+     * Returns the tasks that a member owns, so that each prefix has about the same part of every sub-topology. One
+     * sub-topology often has most of the work, so a new member must get some of its tasks.
+     */
+    private static List<TaskId> inOrderOfKeeping(Set<TaskId> tasks, Set<TaskId> owned) {
+        Map<TaskId, Double> places = new TreeMap<>();
+        for (List<TaskId> peers : tasks.stream()
+                .filter(owned::contains)
+                .collect(Collectors.groupingBy(TaskId::subtopology))
+                .values()) {
+            for (int i = 0; i < peers.size(); i++) {
+                places.put(peers.get(i), (i + 0.5) / peers.size());
+            }
+        }
+        return places.keySet().stream().sorted(Comparator.comparing(places::get)).toList();
+    }
+
     private @Nullable MemberLoad leastLoaded(TaskId task, Function<MemberLoad, Integer> load, int most) {
         return loads.values().stream()
                 .filter(memberLoad -> load.apply(memberLoad) <= most)
                 .min(Comparator.comparingLong((MemberLoad memberLoad) -> -stored(memberLoad, task))
                         .thenComparing(
                                 memberLoad -> !memberLoad.member.standby().contains(task))
+                        .thenComparingLong(memberLoad -> memberLoad.active.stream()
+                                .filter(other -> other.subtopology() == task.subtopology())
+                                .count())
                         .thenComparingInt(load::apply)
                         .thenComparingInt(memberLoad -> memberLoad.active.size())
                         .thenComparing(memberLoad -> memberLoad.member.id()))

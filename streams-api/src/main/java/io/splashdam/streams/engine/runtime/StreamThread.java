@@ -316,7 +316,7 @@ public final class StreamThread {
             log.warn(
                     "{}: {} records have been dropped, {} of them since the last report. They were too late for their"
                             + " window, had no key or value that an operator needs, or were skipped by an exception"
-                            + " handler. By operator: {}",
+                            + " handler. By operator: {}. A longer grace period, or watermarks, keep late records",
                     thread.getName(),
                     dropped,
                     dropped - loggedDroppedCount,

@@ -100,6 +100,28 @@ class TaskAssignmentTest {
     }
 
     @Test
+    void membersThatJoinOneByOneGetTheirPartOfEachSubTopology() {
+        for (int partition = 0; partition < 12; partition++) {
+            stateful.addAll(List.of(new TaskId(0, partition), new TaskId(1, partition)));
+            tasks.addAll(List.of(new TaskId(2, partition), new TaskId(3, partition)));
+        }
+        tasks.addAll(stateful);
+        List<Candidate> members = new ArrayList<>();
+        for (int count = 1; count <= 4; count++) {
+            members.add(new Candidate("m" + count, "p-m" + count, Set.of(), Map.of()));
+            Map<String, TaskAssignment.Share> shares = TaskAssignment.of(tasks, stateful, members, 0, List.of());
+            for (TaskAssignment.Share share : shares.values()) {
+                assertThat(share.active().stream()
+                                .collect(Collectors.groupingBy(TaskId::subtopology, Collectors.counting()))
+                                .values())
+                        .hasSize(4)
+                        .containsOnly(12L / count);
+            }
+            members = new ArrayList<>(owning(members, shares));
+        }
+    }
+
+    @Test
     void taskGoesToTheProcessWithMostOfItsState() {
         tasks(4, 0);
         TaskId first = new TaskId(1, 0);
