@@ -415,8 +415,13 @@ public final class KeyValueStore {
      * @param to the index after that of the last key
      */
     public void readAhead(byte[] bytes, int[] at, int[] lengths, int from, int to) {
-        cache.expect(bytes, at, lengths, from, to);
+        cache.expect(bytes, at, lengths, from, from + Math.min(to - from, readAheadLimit()));
         load();
+    }
+
+    /** Returns how many entries may be read ahead at a time. More could exceed the limit of the entries on the heap. */
+    public int readAheadLimit() {
+        return cache.valuesIn(maxCacheBytes);
     }
 
     /**

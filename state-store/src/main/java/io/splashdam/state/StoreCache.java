@@ -70,6 +70,9 @@ final class StoreCache {
     /** The capacity reserved after a new key for its value. Most values are as long as the last one that was moved. */
     private int usualValueCapacity;
 
+    /** The capacity of the largest value that has been on the heap, or 0 if there has been none. */
+    private int maxValueCapacity;
+
     private int[] dirty = new int[FIRST_SLOTS];
     private int dirtyCount;
     private int[] unwritten = new int[FIRST_SLOTS];
@@ -338,7 +341,13 @@ final class StoreCache {
             }
             fields[fieldsAt + VALUE_CAPACITY] = alignedBytes;
             usualValueCapacity = Math.min(alignedBytes, MAX_USUAL_VALUE_CAPACITY);
+            maxValueCapacity = Math.max(maxValueCapacity, alignedBytes);
         }
+    }
+
+    /** Returns how many values fit into a size, judging by the largest one so far. Returns 0 before the first. */
+    int valuesIn(long bytes) {
+        return maxValueCapacity == 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, bytes / maxValueCapacity);
     }
 
     private void markDirty(int slot) {

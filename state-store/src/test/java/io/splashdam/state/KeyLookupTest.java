@@ -2,8 +2,12 @@ package io.splashdam.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.state.memory.MemoryBackend;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeyLookupTest {
@@ -53,5 +57,28 @@ class KeyLookupTest {
                 }
             }
         }
+    }
+
+    @Test
+    void largeValuesAreReadAheadOnlyAsFarAsTheyFitIntoTheCache() {
+        List<StoreSpec> specs = List.of(new StoreSpec("s", ValueLayout.PLAIN, true));
+        MemoryBackend backend = new MemoryBackend(1);
+        StateStores before = new StateStores(specs, backend, 1 << 20);
+        byte[] keys = new byte[100];
+        for (byte key = 0; key < keys.length; key++) {
+            keys[key] = key;
+            before.store("s").put(new byte[] {key}, new byte[100_000]);
+        }
+        before.commit(Map.of());
+        KeyValueStore store = new StateStores(specs, backend, 1 << 20).store("s");
+        int[] at = IntStream.range(0, keys.length).toArray();
+        int[] lengths = IntStream.of(at).map(any -> 1).toArray();
+
+        store.readAhead(keys, at, lengths, 0, keys.length);
+        store.slot(keys, 0, 1);
+        store.load();
+        store.readAhead(keys, at, lengths, 1, keys.length);
+
+        assertThat(store.arena().length).isBetween(1 << 20, 2 << 20);
     }
 }

@@ -124,10 +124,12 @@ final class WindowSlots {
             return;
         }
         Column keys = next.batch().keys();
-        for (int row = next.from(); row < next.to(); row++) {
+        int left = store.entries().readAheadLimit();
+        for (int row = next.from(); row < next.to() && left > 0; row++) {
             long timestampMs = keys.isNull(row) ? -1 : next.batch().timestampMs(row);
             for (long start = firstStartMs(timestampMs); start >= 0 && start <= timestampMs; start += advanceMs) {
                 store.readAhead(keys.bytes(), keys.at(row), keys.length(row), start);
+                left--;
             }
         }
         store.entries().load();
