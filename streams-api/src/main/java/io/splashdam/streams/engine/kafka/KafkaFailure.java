@@ -10,6 +10,7 @@ import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionAbortableException;
@@ -59,6 +60,7 @@ final class KafkaFailure {
                         failure);
             }
             if (cause instanceof RetriableException
+                    || cause instanceof RebalanceInProgressException
                     || cause instanceof OutOfOrderSequenceException
                     || cause instanceof UnknownProducerIdException
                     || cause instanceof InvalidPidMappingException

@@ -421,6 +421,11 @@ public final class Engine implements AutoCloseable {
         return taskRunner.hasUncommitted();
     }
 
+    /** Returns true if the log may keep outputs of records whose offsets have not been committed. */
+    boolean hasUncommittedOutputs() {
+        return hasUncommitted() && transaction.writesWithoutCommit();
+    }
+
     /** Returns whether a limit requires an early commit. */
     CommitSchedule.Pressure pressure() {
         if (taskRunner.flow().areStoresFull() || commitCycle.tasks().stream().anyMatch(Task::isCommitRequested)) {

@@ -41,6 +41,9 @@ public final class StreamThread {
     /** The changes that caches may hold until the first commit has shown how long their functions take. */
     private static final int FIRST_CACHED_CHANGES = 32;
 
+    /** How long a closing thread waits for a rebalance, which can last until the session of another member expires. */
+    private static final long MAX_CLOSING_REBALANCE_MS = 20_000;
+
     private static final long REPLACE_DELAY_NS = 100_000_000;
 
     private static final long DROPPED_LOG_INTERVAL_MS = 10_000;
@@ -271,6 +274,16 @@ public final class StreamThread {
             } else {
                 cycle.run(isPaused);
             }
+        }
+        finishRebalance(cycle);
+    }
+
+    /** A member cannot commit while it joins its group. Without a commit, the next run would repeat its outputs. */
+    private void finishRebalance(WorkCycle cycle) {
+        long endMs = clock.millis() + MAX_CLOSING_REBALANCE_MS;
+        while (!tasks.canCommit() && engine.hasUncommittedOutputs() && clock.millis() < endMs) {
+            startReadyTasks();
+            cycle.run(true);
         }
     }
 
