@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +97,22 @@ class SuppressedTotalsIT {
                 input);
 
         assertThat(total).isEqualTo(totalOf(rows));
+    }
+
+    @Test
+    void aWindowThatBeginsOutOfOrderAfterARestartReplacesNothing() throws Exception {
+        long total = total(
+                builder -> builder.<String, String>stream("in")
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeAndGrace(ofMillis(WINDOW_MS), ofMillis(100)))
+                        .count(Materialized.with(Serdes.String(), Serdes.Long()))
+                        .suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded())),
+                false,
+                Stream.of(0, 200, 130, 400)
+                        .map(timeMs -> new Input("k", "v", timeMs))
+                        .toList());
+
+        assertThat(total).isEqualTo(4 * (PER_ROW + 1));
     }
 
     private static List<Input> input() {

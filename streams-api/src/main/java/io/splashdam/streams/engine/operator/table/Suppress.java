@@ -108,7 +108,9 @@ public final class Suppress implements Operator {
     private void restore() {
         buffer.restore();
         if (streamTimeMs == TaskProgress.NONE && buffer.count() > 0) {
-            releasedUpToMs = buffer.first().getKey().timeMs() - 1;
+            // Windows before the first held one may still be open.
+            releasedUpToMs =
+                    Math.min(buffer.first().getKey().timeMs() - 1, taskProgress.streamTimeMs() - plan.waitMs());
         }
     }
 
