@@ -95,6 +95,27 @@ class GrowingTopicsIT {
                 assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("first", "new partition", "new topic"));
     }
 
+    /** The offset of the idle topic is committed again, because its metadata has the time of the downstream task. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, exactly_once_v2", "EMBEDDED, at_least_once", "STANDALONE, at_least_once"})
+    void aPatternOutlivesOneOfItsTopics(Mode mode, String guarantee) throws Exception {
+        rig.create("inner");
+        StreamsApp app = rig.start(
+                mode,
+                builder -> builder.stream(Pattern.compile("in.*")).repartition().to("out"),
+                "processing.guarantee",
+                guarantee);
+        rig.lines.writeByKey("inner", "k", "before", 1);
+        Rig.catchUp(app);
+
+        rig.client.deleteTopic("in");
+        rig.lines.writeByKey("inner", "k", "after", 2);
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("before", "after"));
+        app.close();
+        assertThat(app.failure()).isNull();
+    }
+
     @Test
     void aGlobalStoreReadsNewPartitions() throws Exception {
         StreamsApp app =

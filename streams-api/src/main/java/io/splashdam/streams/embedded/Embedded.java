@@ -129,6 +129,11 @@ public final class Embedded implements LogClient {
         return image.id().toString();
     }
 
+    /** Removes the offsets of deleted topics, for which the broker would refuse a whole commit. */
+    static void removeDeleted(LocalClient client, Map<TopicPartition, Long> offsets) {
+        offsets.keySet().removeIf(partition -> client.cluster().topic(partition.topic()) == null);
+    }
+
     @Override
     public boolean isCreatedAgain(String topic) {
         String id = topicId(topic);

@@ -24,6 +24,7 @@ final class EmbeddedTransaction implements OutputTransaction {
      */
     private static final String UNKNOWN_MEMBER_ID = "the-only-instance";
 
+    private final LocalClient client;
     private final String group;
     private final BufferedOutputs buffered;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -31,6 +32,7 @@ final class EmbeddedTransaction implements OutputTransaction {
     private final LocalTransactionalProducer producer;
 
     EmbeddedTransaction(LocalClient client, String group, String transactionalId) {
+        this.client = client;
         this.group = group;
         this.buffered = new BufferedOutputs(client);
         this.producer = client.transactional(transactionalId);
@@ -68,6 +70,7 @@ final class EmbeddedTransaction implements OutputTransaction {
         for (TopicBatches part : finished.batches()) {
             producer.append(part.topic(), part.partition(), part.batches());
         }
+        Embedded.removeDeleted(client, offsets);
         if (!offsets.isEmpty()) {
             producer.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);
         }

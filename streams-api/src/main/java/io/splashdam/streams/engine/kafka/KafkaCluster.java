@@ -427,7 +427,22 @@ public final class KafkaCluster implements LogClient {
                         .partitionsToOffsetAndMetadata(applicationId));
     }
 
+    /** Commits the offsets of a group without members, except those of deleted topics. */
     void commitOffsets(
+            String applicationId, Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> nextOffsets) {
+        try {
+            alterOffsets(applicationId, nextOffsets);
+        } catch (LogAccessFailure e) {
+            if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                throw e;
+            }
+            var existing = new HashMap<>(nextOffsets);
+            existing.keySet().removeIf(partition -> partitionCount(partition.topic()) < 0);
+            alterOffsets(applicationId, existing);
+        }
+    }
+
+    private void alterOffsets(
             String applicationId, Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> nextOffsets) {
         admin.call("committing the offsets of group " + applicationId, client -> {
             AlterConsumerGroupOffsetsResult altered = client.alterConsumerGroupOffsets(applicationId, nextOffsets);
