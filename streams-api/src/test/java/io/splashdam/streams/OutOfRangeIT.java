@@ -102,6 +102,25 @@ class OutOfRangeIT {
         assertThat(rig.lines.values("out")).isEqualTo(values);
     }
 
+    /** The tasks also start again while an application runs, for example after a topic has got more partitions. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "MEMBER"})
+    void latestAppliesOnlyOnceToAPartitionWithoutRecords(Mode mode) throws Exception {
+        rig.create("quiet");
+        Consumer<StreamsBuilder> topology =
+                builder -> builder.stream(List.of("in", "quiet")).to("out");
+        try (StreamsApp app = rig.start(mode, topology, "auto.offset.reset", "latest")) {
+            assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+            rig.lines.write("in", 0, "first");
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).contains("first"));
+        }
+        rig.lines.write("quiet", 0, "second");
+
+        rig.start(mode, topology, "auto.offset.reset", "latest");
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("first", "second"));
+    }
+
     /** The log has the offsets 2 and 3, of which only the latter is recent. */
     private void commitOutOfRange(String topic, long offset) {
         for (String value : List.of("deleted", "deleted", "old")) {

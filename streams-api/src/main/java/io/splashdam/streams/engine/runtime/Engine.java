@@ -59,6 +59,9 @@ public final class Engine implements AutoCloseable {
      */
     private final Map<TopicPartition, Long> initialOffsets = new HashMap<>();
 
+    /** Start offsets that the next commit contains, because a new engine would choose later ones and skip records. */
+    private final Map<TopicPartition, Long> chosenOffsets = new HashMap<>();
+
     /** The changelog positions of the stores when they were last written to their backends. */
     private volatile Map<TaskId, Long> writtenPositions = Map.of();
 
@@ -146,6 +149,7 @@ public final class Engine implements AutoCloseable {
         if (start.keySet().stream().noneMatch(committed::containsKey)) {
             initialOffsets.putAll(start);
         }
+        chosenOffsets.putAll(startOffsets.chosenByTime(start, committed));
         taskRunner.downstreamTimes().start(start);
         return start;
     }
@@ -201,6 +205,7 @@ public final class Engine implements AutoCloseable {
         inputOffsets.onCommitted(restored.committed());
         taskRunner.resume();
         positions.putAll(restored.offsets());
+        chosenOffsets.putAll(startOffsets.chosenByTime(restored.offsets(), restored.committed()));
         unflushedChanges += restored.replayed();
         runByIds();
     }
@@ -211,6 +216,7 @@ public final class Engine implements AutoCloseable {
         Task task = taskRunner.task(id);
         StateStores opened = task.stores();
         taskRunner.remove(task).forEach(positions::remove);
+        chosenOffsets.keySet().retainAll(positions.keySet());
         runByIds();
         if (opened != null) {
             long position;
@@ -469,6 +475,8 @@ public final class Engine implements AutoCloseable {
                 positions.putAll(nextOffsets);
             }
             initialOffsets.clear();
+            chosenOffsets.forEach(nextOffsets::putIfAbsent);
+            chosenOffsets.clear();
             taskRunner.downstreamTimes().addOffsets(nextOffsets);
             unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
         } catch (OperatorFailure e) {

@@ -47,6 +47,15 @@ final class StartOffsets {
         return offsets;
     }
 
+    /** Returns those of the start offsets that were not committed, and that depend on the time of the start. */
+    Map<TopicPartition, Long> chosenByTime(Map<TopicPartition, Long> start, Map<TopicPartition, Long> committed) {
+        Map<TopicPartition, Long> chosen = new HashMap<>(start);
+        chosen.entrySet()
+                .removeIf(each -> each.getValue().equals(committed.get(each.getKey()))
+                        || reset(each.getKey().topic()).kind() == OffsetReset.Kind.EARLIEST);
+        return chosen;
+    }
+
     /** Returns the start offset of a partition. The source finds out whether a committed offset is still in the log. */
     private long of(TopicPartition partition, @Nullable Long committed, long nowMs) {
         if (committed != null) {
