@@ -135,7 +135,7 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         ValueJoiner<String, String, String> joiner = functions.joiner();
         boolean isStored = choices.oneIn(2);
         parts.isBehindJoin = true;
-        // An inner join keeps its result if it sees the deletions on both sides only after both have happened.
+        // Kafka Streams keeps the result of an inner join if it sees the deletions on both sides only after both have happened.
         if (parts.isOrdered() && choices.option(3, "inner")) {
             parts.add(isStored ? left.join(right, joiner, parts.keyValueStore()) : left.join(right, joiner));
         } else if (choices.option(2, "left")) {
@@ -156,7 +156,7 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         KeyValueMapper<String, String, String> key = functions.key();
         Function<String, String> foreignKey = value -> key.apply(null, value);
         TableJoined<String, String> how = TableJoined.as(choices.nameOrNull("join"));
-        // An inner join keeps its result if the response to a deletion comes after the next value without a match.
+        // Kafka Streams keeps the result of an inner join if the response to a deletion is outdated.
         parts.add(
                 !parts.isOrdered() || choices.option(2, "left")
                         ? left.leftJoin(right, foreignKey, functions.joiner(), how, parts.keyValueStore())

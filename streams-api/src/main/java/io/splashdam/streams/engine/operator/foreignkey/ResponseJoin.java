@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.state.ByteSink;
+import java.util.concurrent.atomic.AtomicReference;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -10,12 +10,16 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Joins a row of the left table with the response of the right table. Drops the response if the left row has changed
  * since its subscription was sent. Owned by the task's thread.
+ *
+ * <p>In an inner join, an outdated response may be the only one that deletes a result, because most subscriptions get no
+ * response without a match. Kafka Streams then keeps the result. This class asks again for the current row.
  */
 public final class ResponseJoin implements Operator {
     private final Output output;
@@ -24,6 +28,7 @@ public final class ResponseJoin implements Operator {
     private final Codec<?> valueSerde;
     private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
+    private final AtomicReference<SubscriptionSender> sender;
     private final ByteSink bytes = new ByteSink(256);
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
@@ -33,6 +38,7 @@ public final class ResponseJoin implements Operator {
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
+        this.sender = SubscriptionSender.ofTask(context, join);
     }
 
     /** Returns a factory for the operator. {@code table} is the left table. */
@@ -50,6 +56,11 @@ public final class ResponseJoin implements Operator {
             output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
         } else {
             countDropped.run();
+            if (!join.isLeft()
+                    && response.foreignValue() == null
+                    && !Objects.requireNonNull(sender.get()).askAgain(in.withValue(left.get()))) {
+                output.forward(in.withValue(null));
+            }
         }
     }
 

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.state.ByteSink;
+import java.util.concurrent.atomic.AtomicReference;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.state.ByteSink;
 import java.util.Arrays;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,12 @@ public final class SubscriptionSender implements Operator {
         this.foreignKeySerde = (Codec<Object>) join.foreignKeyCodec(context);
         this.extractor = join.extractor();
         this.isLeft = join.isLeft();
+        ofTask(context, join).set(this);
+    }
+
+    /** Returns the sender of a join in this task. It is set before the first record. */
+    static AtomicReference<SubscriptionSender> ofTask(OperatorContext context, ForeignKeyJoin join) {
+        return context.shared(join.subscriptionTopic(), AtomicReference::new);
     }
 
     /** Returns a factory for the operator. */
@@ -88,6 +95,16 @@ public final class SubscriptionSender implements Operator {
         } else {
             send(in, foreignNow, Instruction.PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE);
         }
+    }
+
+    /** Sends a subscription that is answered even without a match. Returns false if the row has no foreign key. */
+    boolean askAgain(Row current) {
+        Object value = current.value().get();
+        Object foreignKey = value == null ? null : extractor.apply(current.key().get(), value);
+        if (foreignKey != null) {
+            send(current, foreignKey, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
+        }
+        return foreignKey != null;
     }
 
     private boolean isSame(Object before, @Nullable Object now) {
