@@ -26,8 +26,8 @@ public final class Expiry {
     private static final byte[] NOTHING = {};
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final KeyValueStore store;
-    private final KeyValueStore index;
+    private final RawStore store;
+    private final RawStore index;
     private final long ttlMs;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
@@ -46,7 +46,7 @@ public final class Expiry {
      */
     private byte @Nullable [] notIndexedFrom;
 
-    Expiry(KeyValueStore store, KeyValueStore index) {
+    Expiry(RawStore store, RawStore index) {
         this.store = store;
         this.index = index;
         this.ttlMs = store.spec().shape().retentionMs();

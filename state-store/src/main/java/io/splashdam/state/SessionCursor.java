@@ -12,7 +12,7 @@ public final class SessionCursor implements AutoCloseable {
     private static final int PREFIX_BYTES = Long.BYTES;
     private static final int SUFFIX_BYTES = 2 * Long.BYTES;
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final StoreSegments storeSegments;
     private final byte @Nullable [] fromKey;
     private final byte @Nullable [] toKey;
@@ -26,7 +26,7 @@ public final class SessionCursor implements AutoCloseable {
     private long endMs;
 
     SessionCursor(
-            KeyValueStore store,
+            RawStore store,
             StoreSegments storeSegments,
             byte @Nullable [] fromKey,
             byte @Nullable [] toKey,
@@ -62,7 +62,7 @@ public final class SessionCursor implements AutoCloseable {
                 startMs = view.getLong(stored.length - Long.BYTES);
                 if (endMs >= earliestEndMs
                         && startMs <= latestStartMs
-                        && SessionStore.isBetween(fromKey, toKey, stored, PREFIX_BYTES, stored.length - SUFFIX_BYTES)) {
+                        && RawSessionStore.isBetween(fromKey, toKey, stored, PREFIX_BYTES, stored.length - SUFFIX_BYTES)) {
                     return true;
                 }
             }

@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Holds the slots that a query of a window or session store has found, with their times. Reusable. Owned by the task's
  * thread.
  *
- * <p>A slot in the list may have no value. Call {@link KeyValueStore#load}, then {@link KeyValueStore#isPresent}.
+ * <p>A slot in the list may have no value. Call {@link RawStore#load}, then {@link RawStore#isPresent}.
  */
 public final class SlotList {
     private int[] slots = new int[16];

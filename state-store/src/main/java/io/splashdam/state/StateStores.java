@@ -22,7 +22,7 @@ import java.util.function.Function;
  *
  * <p>Owned by the task's thread. While the stores are only restored, other threads may call {@link #readRestored}. The
  * lock of this object keeps them from seeing a write in progress. Once a task uses the stores, other threads call
- * {@link KeyValueStore#read}.
+ * {@link RawStore#read}.
  */
 public final class StateStores implements AutoCloseable {
     /**
@@ -32,7 +32,7 @@ public final class StateStores implements AutoCloseable {
     private static final long IN_SYNC_INTERVAL_MS = 600_000;
 
     private final StateBackend backend;
-    private final List<KeyValueStore> stores;
+    private final List<RawStore> stores;
 
     /** The changelog positions of committed changes that are not in the backend yet, by store. */
     private final Map<String, Long> positions = new HashMap<>();
@@ -52,9 +52,9 @@ public final class StateStores implements AutoCloseable {
         this.backend = backend;
         this.stores = new ArrayList<>(specs.size());
         for (StoreSpec spec : specs) {
-            stores.add(new KeyValueStore(spec, stores.size(), backend, maxCacheBytes / specs.size()));
+            stores.add(new RawStore(spec, stores.size(), backend, maxCacheBytes / specs.size()));
         }
-        for (KeyValueStore store : stores) {
+        for (RawStore store : stores) {
             ExternalStore external = store.external();
             if (external != null) {
                 externals.put(store.name(), external);
@@ -67,7 +67,7 @@ public final class StateStores implements AutoCloseable {
     }
 
     /**
-     * Lets the {@linkplain WindowStore#keepIndex indexes} of the stores use {@code bytes} of the heap together, if that
+     * Lets the {@linkplain RawWindowStore#keepIndex indexes} of the stores use {@code bytes} of the heap together, if that
      * is more than the limit of their entries.
      */
     public void allowIndexBytes(long bytes) {
@@ -75,7 +75,7 @@ public final class StateStores implements AutoCloseable {
     }
 
     /** Returns all stores in the order of their specifications. */
-    public List<KeyValueStore> all() {
+    public List<RawStore> all() {
         return stores;
     }
 
@@ -84,7 +84,7 @@ public final class StateStores implements AutoCloseable {
      *
      * @throws IllegalArgumentException if there is no store with this name
      */
-    public KeyValueStore store(String name) {
+    public RawStore store(String name) {
         return stores.get(indexOf(name));
     }
 
@@ -116,7 +116,7 @@ public final class StateStores implements AutoCloseable {
     }
 
     private boolean allowsCommittedReads() {
-        return stores.stream().anyMatch(KeyValueStore::allowsCommittedReads);
+        return stores.stream().anyMatch(RawStore::allowsCommittedReads);
     }
 
     /**
@@ -125,7 +125,7 @@ public final class StateStores implements AutoCloseable {
      */
     public void writeThrough() {
         if (hasExternal()) {
-            stores.forEach(KeyValueStore::writeThrough);
+            stores.forEach(RawStore::writeThrough);
         }
     }
 
@@ -136,13 +136,13 @@ public final class StateStores implements AutoCloseable {
     public void onCommitBegun() {
         // Committed reads must not see the changes until the commit has succeeded.
         if (!allowsCommittedReads()) {
-            stores.forEach(KeyValueStore::onCommitted);
+            stores.forEach(RawStore::onCommitted);
             isCommitting = true;
         }
     }
 
     private boolean hasUncommitted() {
-        return isCommitting || stores.stream().anyMatch(KeyValueStore::hasUncommitted);
+        return isCommitting || stores.stream().anyMatch(RawStore::hasUncommitted);
     }
 
     /** Commits like {@link #commit(Map, long)}, but without a time. */
@@ -161,7 +161,7 @@ public final class StateStores implements AutoCloseable {
         boolean isFull = isFull();
         if (!isCommitting) {
             writeThrough();
-            stores.forEach(KeyValueStore::onCommitted);
+            stores.forEach(RawStore::onCommitted);
         }
         isCommitting = false;
         positions.putAll(moved);
@@ -186,7 +186,7 @@ public final class StateStores implements AutoCloseable {
      */
     public void write(long nowMs) {
         StateWrite write = backend.write();
-        for (KeyValueStore store : stores) {
+        for (RawStore store : stores) {
             store.writeTo(write);
         }
         for (int i = 0; i < stores.size(); i++) {
@@ -200,7 +200,7 @@ public final class StateStores implements AutoCloseable {
         }
         write.apply();
         positions.clear();
-        stores.forEach(KeyValueStore::onWritten);
+        stores.forEach(RawStore::onWritten);
         if (hasExternal() && !hasUncommitted()) {
             externals.values().forEach(ExternalStore::flush);
         }
@@ -238,11 +238,11 @@ public final class StateStores implements AutoCloseable {
      * Runs a query on what has been restored so far. May be called by any thread, but only until a task uses the stores
      * or they are closed.
      */
-    public synchronized <R> R readRestored(String store, Function<KeyValueStore, R> query) {
+    public synchronized <R> R readRestored(String store, Function<RawStore, R> query) {
         int index = indexOf(store);
         // A store remembers its segments, which a later restoration would make wrong. Each query therefore gets its
         // own.
-        return query.apply(new KeyValueStore(stores.get(index).spec(), index, backend, 0));
+        return query.apply(new RawStore(stores.get(index).spec(), index, backend, 0));
     }
 
     /** Begins a write that restores entries directly in the backend. There may be no uncommitted changes. */
@@ -255,7 +255,7 @@ public final class StateStores implements AutoCloseable {
      * Used for stores whose entries are not restored one by one.
      */
     public void addRestored(String store, StateWrite write) {
-        KeyValueStore filled = stores.get(indexOf(store));
+        RawStore filled = stores.get(indexOf(store));
         filled.onCommitted();
         filled.writeTo(write);
     }
@@ -280,7 +280,7 @@ public final class StateStores implements AutoCloseable {
     }
 
     private List<String> names() {
-        return stores.stream().map(KeyValueStore::name).toList();
+        return stores.stream().map(RawStore::name).toList();
     }
 
     /** Deletes all entries of a store, so that it can be restored from the beginning. */
@@ -309,7 +309,7 @@ public final class StateStores implements AutoCloseable {
                 externals.values().forEach(ExternalStore::onClosingCleanly);
             }
         } finally {
-            stores.forEach(KeyValueStore::onClosed);
+            stores.forEach(RawStore::onClosed);
             backend.close();
         }
     }

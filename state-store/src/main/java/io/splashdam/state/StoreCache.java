@@ -7,7 +7,7 @@ import java.util.Arrays;
  * entries that are not in the backend yet (unwritten, which includes the dirty ones), and recently used entries.
  *
  * <p>Only the task's thread changes the entries. It holds the lock of this object while it does, and reads without it.
- * Other threads hold the lock while they read; see {@link KeyValueStore#read}. The marks of recent use, and the lists
+ * Other threads hold the lock while they read; see {@link RawStore#read}. The marks of recent use, and the lists
  * of dirty and unknown slots, are not for them.
  *
  * <p>The hash table uses open addressing, and its keys and values are slices of one byte
@@ -118,7 +118,7 @@ final class StoreCache {
         return slot(KeyBytes.hash(bytes, at, length), bytes, at, length);
     }
 
-    /** Implements {@link KeyValueStore#readAhead}. */
+    /** Implements {@link RawStore#readAhead}. */
     void expect(byte[] bytes, int[] at, int[] lengths, int from, int to) {
         if (expected.length < to - from) {
             expected = new int[to - from];

@@ -60,10 +60,10 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
     }
 
     /**
-     * Reads a page of at most 1000 entries and about 1 MiB; see {@link #read(KeyValueStore, Query, byte[], int,
+     * Reads a page of at most 1000 entries and about 1 MiB; see {@link #read(RawStore, Query, byte[], int,
      * long)}.
      */
-    public static StorePage read(KeyValueStore store, Query query, byte @Nullable [] from) {
+    public static StorePage read(RawStore store, Query query, byte @Nullable [] from) {
         return read(store, query, from, MAX_ENTRIES, MAX_BYTES);
     }
 
@@ -75,7 +75,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
      * @param maxBytes the page ends when its entries have reached this size
      */
     public static StorePage read(
-            KeyValueStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
+            RawStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
         Reader reader = new Reader(store, query, from, maxEntries, maxBytes);
         return switch (store.spec().shape().kind()) {
             case KEY_VALUE -> reader.range(query.fromKey(), after(query.toKey()));
@@ -88,11 +88,11 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
     }
 
     /** Reads a page of a key-value store, or of the latest versions of a versioned store. */
-    public static StorePage read(KeyValueStore store, KeyRange keys, byte @Nullable [] from) {
+    public static StorePage read(RawStore store, KeyRange keys, byte @Nullable [] from) {
         return read(store, keys, from, MAX_ENTRIES, MAX_BYTES);
     }
 
-    static StorePage read(KeyValueStore store, KeyRange keys, byte @Nullable [] from, int maxEntries, long maxBytes) {
+    static StorePage read(RawStore store, KeyRange keys, byte @Nullable [] from, int maxEntries, long maxBytes) {
         boolean isVersioned = store.spec().shape().kind() == StoreShape.Kind.VERSIONED;
         byte[] first = isVersioned ? VersionedStore.latestKey(keys.from()) : keys.from();
         byte[] end = isVersioned && keys.to() != null ? VersionedStore.latestKey(keys.to()) : keys.to();
@@ -105,7 +105,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
      *
      * @param from {@link #next} of the previous page; null for the first page
      */
-    public static StorePage readBackward(KeyValueStore store, Query query, byte @Nullable [] from) {
+    public static StorePage readBackward(RawStore store, Query query, byte @Nullable [] from) {
         return new Reader(store, query, from, MAX_ENTRIES, MAX_BYTES).segments(true);
     }
 
@@ -116,7 +116,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
 
     /** Reads one page. */
     private static final class Reader {
-        private final KeyValueStore store;
+        private final RawStore store;
         private final StoreShape shape;
         private final Query query;
         private final byte @Nullable [] from;
@@ -127,7 +127,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
         private int seen;
         private long bytes;
 
-        Reader(KeyValueStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
+        Reader(RawStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
             this.store = store;
             this.shape = store.spec().shape();
             this.query = query;
@@ -190,11 +190,11 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
             byte[] key = query.fromKey();
             fromMs = from == null ? query.fromMs() : shape.timeMs(from, 0, from.length);
             if (shape.kind() == StoreShape.Kind.SESSION) {
-                try (SessionCursor cursor = new SessionStore(store).findSessions(key, key, fromMs, query.toMs())) {
+                try (SessionCursor cursor = new RawSessionStore(store).findSessions(key, key, fromMs, query.toMs())) {
                     return page(fill(cursor::next, cursor::storedKey, cursor::value));
                 }
             }
-            try (WindowCursor cursor = new WindowStore(store).fetch(key, key, fromMs, query.toMs())) {
+            try (WindowCursor cursor = new RawWindowStore(store).fetch(key, key, fromMs, query.toMs())) {
                 return page(fill(cursor::next, cursor::storedKey, cursor::value));
             }
         }
@@ -251,7 +251,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
                     : endMs;
             boolean isWanted = endMs >= fromMs
                     && startMs <= query.toMs()
-                    && SessionStore.isBetween(query.fromKey(), query.toKey(), stored, Long.BYTES, keyEnd);
+                    && RawSessionStore.isBetween(query.fromKey(), query.toKey(), stored, Long.BYTES, keyEnd);
             return isWanted
                     ? new Entry(stored, Arrays.copyOfRange(stored, Long.BYTES, keyEnd), startMs, endMs, value.get())
                     : null;

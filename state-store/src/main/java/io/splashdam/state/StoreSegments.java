@@ -15,7 +15,7 @@ final class StoreSegments {
     private static final byte MARK = 0;
     private static final byte WATERMARK = 1;
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final StoreShape shape;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
@@ -30,7 +30,7 @@ final class StoreSegments {
     /** Null if expired entries are neither returned nor kept. */
     private volatile @Nullable ExpiredSegments expired;
 
-    StoreSegments(KeyValueStore store) {
+    StoreSegments(RawStore store) {
         this.store = store;
         this.shape = store.spec().shape();
         this.maxIndexBytes = store.maxCacheBytes();
@@ -53,7 +53,7 @@ final class StoreSegments {
         usesWatermarks = true;
     }
 
-    /** Implements {@link KeyValueStore#keepExpired}. */
+    /** Implements {@link RawStore#keepExpired}. */
     void keepExpired() {
         reset();
         expired = new ExpiredSegments(store.maxCacheBytes());

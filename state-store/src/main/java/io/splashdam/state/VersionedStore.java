@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements a versioned store (KIP-889): a view of a {@link KeyValueStore} of the kind
+ * Implements a versioned store (KIP-889): a view of a {@link RawStore} of the kind
  * {@link StoreShape.Kind#VERSIONED}, with values by key and time. A version is valid from its timestamp until that of
  * the next one.
  *
@@ -39,7 +39,7 @@ public final class VersionedStore {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final StoreSegments storeSegments;
     private final long retentionMs;
     private final long segmentMs;
@@ -60,7 +60,7 @@ public final class VersionedStore {
     public record Version(byte[] value, long validFromMs, long validToMs) {}
 
     /** Creates a view of {@code store}. */
-    public VersionedStore(KeyValueStore store) {
+    public VersionedStore(RawStore store) {
         StoreShape shape = store.spec().shape();
         if (shape.kind() != StoreShape.Kind.VERSIONED) {
             throw new IllegalArgumentException(
@@ -73,7 +73,7 @@ public final class VersionedStore {
     }
 
     /** Returns the underlying store. It contains the slots that {@link #latestSlot} returns. */
-    public KeyValueStore entries() {
+    public RawStore entries() {
         return store;
     }
 
@@ -102,7 +102,7 @@ public final class VersionedStore {
 
     /**
      * Returns the slot of a key's latest version, which contains the timestamp and the value. It must be loaded as
-     * described in {@link KeyValueStore}, and must not be written. It has no value if the latest version is a deletion.
+     * described in {@link RawStore}, and must not be written. It has no value if the latest version is a deletion.
      */
     public int latestSlot(byte[] key, int at, int length) {
         compose(LATEST, key, at, length);

@@ -12,7 +12,7 @@ public final class WindowCursor implements AutoCloseable {
     private static final int PREFIX_BYTES = Long.BYTES;
     private static final int SUFFIX_BYTES = Long.BYTES + Integer.BYTES;
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final StoreSegments storeSegments;
     private final byte @Nullable [] fromKey;
     private final byte @Nullable [] toKey;
@@ -26,7 +26,7 @@ public final class WindowCursor implements AutoCloseable {
     private long startMs;
 
     WindowCursor(
-            KeyValueStore store,
+            RawStore store,
             StoreSegments storeSegments,
             byte @Nullable [] fromKey,
             byte @Nullable [] toKey,
@@ -105,7 +105,7 @@ public final class WindowCursor implements AutoCloseable {
         if (startMs < fromMs || startMs > toMs) {
             return false;
         }
-        return SessionStore.isBetween(fromKey, toKey, stored, PREFIX_BYTES, stored.length - SUFFIX_BYTES);
+        return RawSessionStore.isBetween(fromKey, toKey, stored, PREFIX_BYTES, stored.length - SUFFIX_BYTES);
     }
 
     /** Returns a copy of the window's key. */

@@ -19,7 +19,7 @@ class CommittedReadsTest {
     void committedReadsSeeTheLastCommit(long cacheBytes) {
         StateStores stores =
                 new StateStores(List.of(new StoreSpec("s", ValueLayout.PLAIN, true)), new MemoryBackend(1), cacheBytes);
-        KeyValueStore store = stores.store("s");
+        RawStore store = stores.store("s");
         store.allowCommittedReads();
         Random random = new Random(1);
         Map<Byte, Integer> latest = new TreeMap<>();
@@ -49,7 +49,7 @@ class CommittedReadsTest {
     }
 
     /** Returns the lengths of the values, and checks that lookups agree with the range. */
-    private static Map<Byte, Integer> lengths(KeyValueStore store) {
+    private static Map<Byte, Integer> lengths(RawStore store) {
         Map<Byte, Integer> found = new TreeMap<>();
         try (StateCursor all = store.all()) {
             while (all.next()) {

@@ -73,7 +73,7 @@ class ConcurrentReadsTest {
             stores.store("counts").put(key(key), value(round));
         }
         new VersionedStore(stores.store("versions")).put(key(0), round, value(round));
-        new WindowStore(stores.store("windows")).put(key(0), round, value(round));
+        new RawWindowStore(stores.store("windows")).put(key(0), round, value(round));
     }
 
     private void checkCounts(int key, int[] seen) {
@@ -111,7 +111,7 @@ class ConcurrentReadsTest {
                 .entries();
     }
 
-    private <R> R read(String name, Function<KeyValueStore, R> query) {
+    private <R> R read(String name, Function<RawStore, R> query) {
         return stores.store(name).read(query, CancellationException::new);
     }
 

@@ -23,8 +23,8 @@ class ExpiredSegmentsTest {
         return stores;
     }
 
-    private static WindowStore windows(StateStores stores) {
-        return new WindowStore(stores.store("windows"));
+    private static RawWindowStore windows(StateStores stores) {
+        return new RawWindowStore(stores.store("windows"));
     }
 
     private static void commit(StateStores stores) {
@@ -68,9 +68,9 @@ class ExpiredSegmentsTest {
     @Test
     void replacedSessionsDoNotCountAsGrowth() {
         StoreSpec spec = new StoreSpec("sessions", ValueLayout.PLAIN, true, StoreShape.session(2 * MINUTE_MS));
-        KeyValueStore store = new StateStores(List.of(spec), new MemoryBackend(1), CACHE_BYTES).store("sessions");
+        RawStore store = new StateStores(List.of(spec), new MemoryBackend(1), CACHE_BYTES).store("sessions");
         store.keepExpired();
-        SessionStore sessions = new SessionStore(store);
+        RawSessionStore sessions = new RawSessionStore(store);
         sessions.put(KEY, 0, 0, VALUE);
         for (int minute = 10; minute < 1000; minute++) {
             sessions.remove(KEY, MINUTE_MS, (minute - 1) * MINUTE_MS);

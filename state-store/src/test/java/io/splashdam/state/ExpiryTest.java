@@ -41,7 +41,7 @@ class ExpiryTest {
     }
 
     private static int end(StateStores stores, int limit) {
-        KeyValueStore rows = stores.store("rows");
+        RawStore rows = stores.store("rows");
         int[] slots = new int[limit];
         int count = rows.expiry().removeExpired(slots);
         for (int i = 0; i < count; i++) {
@@ -54,7 +54,7 @@ class ExpiryTest {
     @Test
     void expiredEntriesAreInvisibleBeforeTheyAreDeleted() {
         StateStores stores = open(10);
-        KeyValueStore rows = stores.store("rows");
+        RawStore rows = stores.store("rows");
         for (int i = 0; i < 5; i++) {
             rows.put(key(i), value(i));
         }
@@ -76,7 +76,7 @@ class ExpiryTest {
         }
         end(before, 100);
         StateStores stores = open(5);
-        KeyValueStore rows = stores.store("rows");
+        RawStore rows = stores.store("rows");
         rows.expiry().advance(11);
         assertThat(count(stores)).isEqualTo(3);
         assertThat(end(stores, 4)).as("of the first 4 keys").isEqualTo(4);

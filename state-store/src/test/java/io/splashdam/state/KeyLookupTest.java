@@ -70,7 +70,7 @@ class KeyLookupTest {
             before.store("s").put(new byte[] {key}, new byte[100_000]);
         }
         before.commit(Map.of());
-        KeyValueStore store = new StateStores(specs, backend, 1 << 20).store("s");
+        RawStore store = new StateStores(specs, backend, 1 << 20).store("s");
         int[] at = IntStream.range(0, keys.length).toArray();
         int[] lengths = IntStream.of(at).map(any -> 1).toArray();
 

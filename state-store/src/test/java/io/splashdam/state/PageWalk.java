@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class PageWalk {
     private PageWalk() {}
 
-    static List<StorePage.Entry> all(KeyValueStore store, KeyRange keys, Random random) {
+    static List<StorePage.Entry> all(RawStore store, KeyRange keys, Random random) {
         List<StorePage.Entry> found = new ArrayList<>();
         byte[] next = null;
         do {
@@ -21,7 +21,7 @@ final class PageWalk {
     }
 
     static List<StorePage.Entry> all(
-            KeyValueStore store,
+            RawStore store,
             byte @Nullable [] fromKey,
             byte @Nullable [] toKey,
             long fromMs,

@@ -28,7 +28,7 @@ public final class SessionWalk {
         this.shape = shape;
     }
 
-    public void step(SessionStore store) {
+    public void step(RawSessionStore store) {
         baseMs += random.nextInt(4_000);
         byte[] key = KEYS[random.nextInt(KEYS.length)];
         long endMs = Math.max(0, baseMs - random.nextInt(random.nextInt(4) == 0 ? 400_000 : 10_000)) / 500 * 500;
@@ -56,7 +56,7 @@ public final class SessionWalk {
         }
     }
 
-    private void put(SessionStore store, byte[] key, long startMs, long endMs, byte @Nullable [] value) {
+    private void put(RawSessionStore store, byte[] key, long startMs, long endMs, byte @Nullable [] value) {
         store.put(key, startMs, endMs, value);
         streamTimeMs = Math.max(streamTimeMs, endMs);
         if (endMs / shape.segmentMs() < Math.max(0, streamTimeMs - shape.retentionMs()) / shape.segmentMs()) {
@@ -69,7 +69,7 @@ public final class SessionWalk {
         }
     }
 
-    private void remove(SessionStore store) {
+    private void remove(RawSessionStore store) {
         if (!model.isEmpty()) {
             Entry entry = model.get(random.nextInt(model.size()));
             put(store, entry.key(), entry.startMs(), entry.endMs(), null);
@@ -96,10 +96,10 @@ public final class SessionWalk {
         return List.copyOf(found.values());
     }
 
-    private void compareFound(SessionStore store, byte[] key, long earliestEndMs, long latestStartMs) {
+    private void compareFound(RawSessionStore store, byte[] key, long earliestEndMs, long latestStartMs) {
         SlotList slots = new SlotList();
         store.find(key, earliestEndMs, latestStartMs, slots);
-        KeyValueStore entries = store.entries();
+        RawStore entries = store.entries();
         entries.load();
         List<Entry> expected = of(key, key, earliestEndMs, latestStartMs);
         int at = 0;
@@ -139,7 +139,7 @@ public final class SessionWalk {
         }
     }
 
-    public void compare(SessionStore store) {
+    public void compare(RawSessionStore store) {
         compare(store.all(), of(null, null, 0, Long.MAX_VALUE));
     }
 
@@ -147,7 +147,7 @@ public final class SessionWalk {
         committed = new ArrayList<>(model);
     }
 
-    public void rolledBack(SessionStore store) {
+    public void rolledBack(RawSessionStore store) {
         model = new ArrayList<>(committed);
         streamTimeMs = store.streamTimeMs();
     }

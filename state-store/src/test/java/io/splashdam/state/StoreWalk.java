@@ -28,7 +28,7 @@ public final class StoreWalk {
     }
 
     /** Executes a random operation, by key or by slots, and compares its result. */
-    public void step(KeyValueStore store) {
+    public void step(RawStore store) {
         byte[] key = key();
         switch (random.nextInt(6)) {
             case 0, 1 -> {
@@ -47,7 +47,7 @@ public final class StoreWalk {
     }
 
     /** Accesses a batch as an operator does: all slots first, then one load, then the values. */
-    private void batch(KeyValueStore store) {
+    private void batch(RawStore store) {
         List<byte[]> batch = new ArrayList<>();
         int[] slots = new int[1 + random.nextInt(20)];
         for (int i = 0; i < slots.length; i++) {
@@ -69,7 +69,7 @@ public final class StoreWalk {
         }
     }
 
-    private void range(KeyValueStore store) {
+    private void range(RawStore store) {
         byte[] from = random.nextBoolean() ? key() : null;
         byte[] to = random.nextBoolean() ? key() : null;
         if (from != null && to != null && Arrays.compareUnsigned(from, to) > 0) {
@@ -90,7 +90,7 @@ public final class StoreWalk {
     }
 
     /** Reads a range in reverse order, at once and in small pages. */
-    private void backward(KeyValueStore store, KeyRange keys, NavigableMap<byte[], byte[]> expected) {
+    private void backward(RawStore store, KeyRange keys, NavigableMap<byte[], byte[]> expected) {
         Iterator<StorePage.Entry> found = PageWalk.all(store, keys, random).iterator();
         try (StateCursor cursor = store.range(keys)) {
             for (Map.Entry<byte[], byte[]> entry : expected.entrySet()) {
@@ -106,7 +106,7 @@ public final class StoreWalk {
     }
 
     /** Reads a range in small pages, including the key {@code to}. */
-    private void pages(KeyValueStore store, byte @Nullable [] from, byte @Nullable [] to) {
+    private void pages(RawStore store, byte @Nullable [] from, byte @Nullable [] to) {
         NavigableMap<byte[], byte[]> expected = from == null ? model : model.tailMap(from, true);
         expected = to == null ? expected : expected.headMap(to, true);
         Iterator<StorePage.Entry> found =
@@ -126,12 +126,12 @@ public final class StoreWalk {
     }
 
     /** Compares the complete store with the model. */
-    public void compare(KeyValueStore store) {
+    public void compare(RawStore store) {
         assertEquals(store, model);
     }
 
     /** Compares the committed values of some slots with the last commit. */
-    public void compareCommitted(KeyValueStore store, NavigableMap<byte[], byte[]> committed) {
+    public void compareCommitted(RawStore store, NavigableMap<byte[], byte[]> committed) {
         for (int i = 0; i < 10; i++) {
             byte[] key = key();
             int slot = store.slot(key, 0, key.length);
@@ -147,7 +147,7 @@ public final class StoreWalk {
         return copy;
     }
 
-    public static void assertEquals(KeyValueStore store, NavigableMap<byte[], byte[]> expected) {
+    public static void assertEquals(RawStore store, NavigableMap<byte[], byte[]> expected) {
         try (StateCursor cursor = store.all()) {
             for (Map.Entry<byte[], byte[]> entry : expected.entrySet()) {
                 assertThat(cursor.next()).isTrue();

@@ -36,7 +36,7 @@ public final class WindowWalk {
         this.keys = shape.retainsDuplicates() ? KEYS_OF_ONE_LENGTH : KEYS;
     }
 
-    public void step(WindowStore store) {
+    public void step(RawWindowStore store) {
         baseMs += random.nextInt(4_000);
         byte[] key = keys[random.nextInt(keys.length)];
         long atMs = Math.max(0, baseMs - random.nextInt(random.nextInt(4) == 0 ? 400_000 : 10_000)) / 500 * 500;
@@ -67,7 +67,7 @@ public final class WindowWalk {
         }
     }
 
-    private void put(WindowStore store, byte[] key, long startMs, byte @Nullable [] value) {
+    private void put(RawWindowStore store, byte[] key, long startMs, byte @Nullable [] value) {
         if (value == null) {
             store.put(key, startMs, null);
         } else if (!shape.retainsDuplicates() && random.nextBoolean()) {
@@ -116,7 +116,7 @@ public final class WindowWalk {
         return found.values().stream().flatMap(List::stream).toList();
     }
 
-    private void compareFound(WindowStore store, byte[] key, long fromMs, long toMs) {
+    private void compareFound(RawWindowStore store, byte[] key, long fromMs, long toMs) {
         SlotList slots = new SlotList();
         store.find(key, 0, key.length, fromMs, toMs, slots);
         store.entries().load();
@@ -124,7 +124,7 @@ public final class WindowWalk {
         expected.sort(java.util.Comparator.comparingLong(Entry::startMs));
         int at = 0;
         for (int i = 0; i < slots.count(); i++) {
-            KeyValueStore entries = store.entries();
+            RawStore entries = store.entries();
             if (entries.isPresent(slots.slot(i))) {
                 assertThat(slots.timeMs(i)).isEqualTo(expected.get(at).startMs());
                 int valueAt = entries.valueAt(slots.slot(i));
@@ -157,7 +157,7 @@ public final class WindowWalk {
     }
 
     /** Compares the complete store with the model. */
-    public void compare(WindowStore store) {
+    public void compare(RawWindowStore store) {
         compare(store.all(), of(null, null, 0, Long.MAX_VALUE));
     }
 
@@ -166,7 +166,7 @@ public final class WindowWalk {
     }
 
     /** Called after a restart. The store then only knows the stream time of its last segment. */
-    public void rolledBack(WindowStore store) {
+    public void rolledBack(RawWindowStore store) {
         model = new ArrayList<>(committed);
         streamTimeMs = store.streamTimeMs();
     }

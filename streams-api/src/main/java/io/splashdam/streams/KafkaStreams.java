@@ -2,7 +2,7 @@ package io.splashdam.streams;
 
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.engine.app.Artifact;
-import io.splashdam.streams.engine.app.GroupSettingsParser;
+import io.splashdam.streams.engine.app.MemberSettingsParser;
 import io.splashdam.streams.engine.app.HandlerSettings;
 import io.splashdam.streams.engine.app.InstanceContext;
 import io.splashdam.streams.engine.app.InstanceMetrics;
@@ -202,7 +202,7 @@ public class KafkaStreams implements AutoCloseable {
     private KafkaStreams(Topology topology, AppConfig config, @Nullable KafkaClientSupplier clientSupplier, Time time) {
         Artifact.checkClassPath();
         // Kafka Streams reports invalid settings before the start.
-        GroupSettingsParser.parse(config, topology.snapshot());
+        MemberSettingsParser.parse(config, topology.snapshot());
         Object bootstrap = config.given().get(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
         if (bootstrap == null) {
             throw new ConfigException("bootstrap.servers is missing: expected host:port of a broker");

@@ -425,7 +425,7 @@ public class TopologyTestDriver implements Closeable {
     /** One of the ways to see a store in {@link StoreViews}. */
     private interface View {
         StateStore of(
-                io.splashdam.state.KeyValueStore store,
+                io.splashdam.state.RawStore store,
                 Codec<?> keySerde,
                 Codec<?> valueSerde,
                 long windowSizeMs,
@@ -447,7 +447,7 @@ public class TopologyTestDriver implements Closeable {
     }
 
     /** There are one partition and one thread. */
-    private io.splashdam.state.KeyValueStore store(String name) {
+    private io.splashdam.state.RawStore store(String name) {
         SharedStore shared = globals.store(name);
         return shared != null
                 ? shared.read(store -> store)

@@ -37,7 +37,7 @@ public class StoreCountBenchmark extends SteadyState {
             IntStream.range(0, ROWS).map(row -> row * KEY_BYTES).toArray();
     private final int[] lengths = IntStream.range(0, ROWS).map(row -> KEY_BYTES).toArray();
     private final Map<ByteBuffer, Long> map = new HashMap<>();
-    private KeyValueStore store;
+    private RawStore store;
 
     @Param({"1000000"})
     public int keys;

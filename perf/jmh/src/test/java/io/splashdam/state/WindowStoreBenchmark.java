@@ -32,9 +32,9 @@ public class WindowStoreBenchmark extends SteadyState {
     private final SlotList found = new SlotList();
     private ScratchDirectory directory;
     private StateStores stores;
-    private WindowStore plain;
-    private WindowStore indexed;
-    private WindowStore byStart;
+    private RawWindowStore plain;
+    private RawWindowStore indexed;
+    private RawWindowStore byStart;
 
     @Setup
     public void fill() throws IOException {
@@ -42,12 +42,12 @@ public class WindowStoreBenchmark extends SteadyState {
         var backend =
                 RocksBackend.open(directory.path().resolve("db"), SPECS, RocksMemory.shared(RocksMemory.DEFAULT_BYTES));
         stores = new StateStores(SPECS, backend, 256 << 20);
-        plain = new WindowStore(stores.store("plain"));
-        indexed = new WindowStore(stores.store("indexed"));
-        byStart = new WindowStore(stores.store("by-start"));
+        plain = new RawWindowStore(stores.store("plain"));
+        indexed = new RawWindowStore(stores.store("indexed"));
+        byStart = new RawWindowStore(stores.store("by-start"));
         indexed.keepIndex(2 * WINDOW_MS);
         for (int window = 0; window < WINDOWS; window++) {
-            for (WindowStore store : List.of(plain, indexed, byStart)) {
+            for (RawWindowStore store : List.of(plain, indexed, byStart)) {
                 for (byte[] key : keys) {
                     store.put(key, window * WINDOW_MS, new byte[Long.BYTES]);
                 }
@@ -68,7 +68,7 @@ public class WindowStoreBenchmark extends SteadyState {
         return findTwoWindows(plain);
     }
 
-    private int findTwoWindows(WindowStore store) {
+    private int findTwoWindows(RawWindowStore store) {
         byte[] key = keys[random.nextInt(KEYS)];
         long fromMs = random.nextInt(WINDOWS - 1) * WINDOW_MS;
         found.clear();
@@ -88,7 +88,7 @@ public class WindowStoreBenchmark extends SteadyState {
         return readOneWindowOfAllKeys(plain);
     }
 
-    private int readOneWindowOfAllKeys(WindowStore store) {
+    private int readOneWindowOfAllKeys(RawWindowStore store) {
         long startMs = random.nextInt(WINDOWS) * WINDOW_MS;
         int count = 0;
         try (WindowCursor cursor = store.fetchAll(startMs, startMs)) {

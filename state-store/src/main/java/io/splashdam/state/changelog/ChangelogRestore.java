@@ -2,7 +2,7 @@ package io.splashdam.state.changelog;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.ExternalStore;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StateWrite;
@@ -22,7 +22,7 @@ public final class ChangelogRestore {
     private final StateStores stores;
     private final long nowMs;
     private final RestoreProgress progress;
-    private final KeyValueStore store;
+    private final RawStore store;
     private final int index;
     private final @Nullable VersionedStore versions;
     private final @Nullable ExternalStore external;

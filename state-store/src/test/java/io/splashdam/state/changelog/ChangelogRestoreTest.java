@@ -7,7 +7,7 @@ import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.memory.MemoryBackend;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ class ChangelogRestoreTest {
         log.add(8, ByteBuffer.allocate(13).put((byte) 1).putLong(95_000).array(), new byte[] {6});
         log.add(9, key, null);
         ChangelogRestore.run(windowed, "s", log);
-        WindowStore windows = new WindowStore(windowed.store("s"));
+        RawWindowStore windows = new RawWindowStore(windowed.store("s"));
         assertThat(windows.fetch(KEY, 95_000)).containsExactly(6);
         assertThat(windows.fetch(KEY, 90_000)).isNull();
         assertThat(windows.streamTimeMs()).isEqualTo(60_000);

@@ -1,6 +1,6 @@
 package io.splashdam.state.memory;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreWalk;
@@ -22,7 +22,7 @@ class MemoryStoreTest {
         long overlayBytes = random.nextBoolean() ? 2_000 : 1 << 20;
         StateStores stores = new StateStores(
                 List.of(new StoreSpec("s", ValueLayout.PLAIN, true)), new MemoryBackend(1), overlayBytes);
-        KeyValueStore store = stores.store("s");
+        RawStore store = stores.store("s");
         store.keepCommittedValues();
         NavigableMap<byte[], byte[]> committed = walk.snapshot();
         for (int i = 0; i < 3_000; i++) {

@@ -3,7 +3,7 @@ package io.splashdam.state.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StateStores;
@@ -240,7 +240,7 @@ class RocksStoreTest {
     @Test
     void manyKeysGoThroughOneLookup() {
         try (StateStores stores = open(temp.resolve("db"), 1_000)) {
-            KeyValueStore store = stores.store("a");
+            RawStore store = stores.store("a");
             for (int round = 0; round < 3; round++) {
                 int[] slots = new int[5_000];
                 for (int i = 0; i < slots.length; i++) {

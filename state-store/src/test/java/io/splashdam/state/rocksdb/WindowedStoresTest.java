@@ -2,7 +2,7 @@ package io.splashdam.state.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.state.SessionStore;
+import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.SessionWalk;
 import io.splashdam.state.SlotList;
 import io.splashdam.state.StateBackend;
@@ -11,7 +11,7 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.WindowCursor;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.WindowWalk;
 import io.splashdam.state.memory.MemoryBackend;
 import java.lang.reflect.Proxy;
@@ -60,9 +60,9 @@ class WindowedStoresTest {
         // The index has the same limit. It can contain a part of the entries, or all of them.
         long overlayBytes = seed % 2 == 0 ? 6_000 : 90_000;
         StateStores stores = inMemory ? new StateStores(SPECS, kept, overlayBytes) : open(overlayBytes);
-        WindowStore w = windows(stores, "w", seed);
-        WindowStore d = windows(stores, "d", seed);
-        SessionStore s = sessions(stores, seed);
+        RawWindowStore w = windows(stores, "w", seed);
+        RawWindowStore d = windows(stores, "d", seed);
+        RawSessionStore s = sessions(stores, seed);
         long position = 0;
         for (int i = 0; i < 2_500; i++) {
             windows.step(w);
@@ -97,16 +97,16 @@ class WindowedStoresTest {
         stores.close();
     }
 
-    private static WindowStore windows(StateStores stores, String name, long seed) {
-        WindowStore windows = new WindowStore(stores.store(name));
+    private static RawWindowStore windows(StateStores stores, String name, long seed) {
+        RawWindowStore windows = new RawWindowStore(stores.store(name));
         if (seed > 2) {
             windows.keepIndex(10_000);
         }
         return windows;
     }
 
-    private static SessionStore sessions(StateStores stores, long seed) {
-        SessionStore sessions = new SessionStore(stores.store("s"));
+    private static RawSessionStore sessions(StateStores stores, long seed) {
+        RawSessionStore sessions = new RawSessionStore(stores.store("s"));
         if (seed > 2) {
             sessions.keepIndex(20_000);
         }
@@ -125,7 +125,7 @@ class WindowedStoresTest {
                 });
         try (StateStores stores = new StateStores(SPECS, counting, 6_000)) {
             stores.allowIndexBytes(isAllowed ? 1 << 20 : 0);
-            WindowStore windows = windows(stores, "d", 3);
+            RawWindowStore windows = windows(stores, "d", 3);
             for (int i = 0; i < 200; i++) {
                 windows.put(new byte[] {(byte) i}, 1_000, new byte[] {1});
             }
@@ -140,7 +140,7 @@ class WindowedStoresTest {
     @Test
     void expiredWindowsAreDeletedWithTheNextWrite() {
         try (StateStores stores = open()) {
-            WindowStore windows = new WindowStore(stores.store("w"));
+            RawWindowStore windows = new RawWindowStore(stores.store("w"));
             for (int i = 0; i < 1_000; i++) {
                 windows.put(new byte[] {(byte) i}, i * 1_000L, new byte[] {1});
                 if (i % 100 == 0) {
@@ -164,13 +164,13 @@ class WindowedStoresTest {
     void duplicatesOfTwoRunsAtTheSameTimeAreBothKept() {
         for (int run = 1; run <= 3; run++) {
             try (StateStores stores = open()) {
-                WindowStore windows = new WindowStore(stores.store("d"));
+                RawWindowStore windows = new RawWindowStore(stores.store("d"));
                 windows.put(new byte[] {7}, 5L, new byte[] {(byte) run});
                 stores.commit(Map.of("d", (long) 2 * run));
             }
         }
         try (StateStores stores = open();
-                WindowCursor found = new WindowStore(stores.store("d")).fetch(new byte[] {7}, 5L, 5L)) {
+                WindowCursor found = new RawWindowStore(stores.store("d")).fetch(new byte[] {7}, 5L, 5L)) {
             for (int run = 1; run <= 3; run++) {
                 assertThat(found.next()).isTrue();
                 assertThat(found.value()).containsExactly(run);
@@ -182,8 +182,8 @@ class WindowedStoresTest {
     @Test
     void storedTimeIsNotAnEntry() {
         try (StateStores stores = open()) {
-            WindowStore windows = new WindowStore(stores.store("w"));
-            SessionStore sessions = new SessionStore(stores.store("s"));
+            RawWindowStore windows = new RawWindowStore(stores.store("w"));
+            RawSessionStore sessions = new RawSessionStore(stores.store("s"));
             windows.put(new byte[] {1}, 5L, new byte[] {2});
             windows.storedTimeMs(77);
             sessions.storedTimeMs(78);
@@ -194,8 +194,8 @@ class WindowedStoresTest {
             stores.commit(Map.of("w", 1L, "s", 1L));
         }
         try (StateStores stores = open()) {
-            WindowStore windows = new WindowStore(stores.store("w"));
-            SessionStore sessions = new SessionStore(stores.store("s"));
+            RawWindowStore windows = new RawWindowStore(stores.store("w"));
+            RawSessionStore sessions = new RawSessionStore(stores.store("s"));
             assertThat(windows.streamTimeMs()).isEqualTo(900_000);
             assertThat(windows.storedTimeMs()).isEqualTo(77);
             assertThat(sessions.storedTimeMs()).isEqualTo(78);

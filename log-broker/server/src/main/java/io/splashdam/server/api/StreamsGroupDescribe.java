@@ -9,10 +9,10 @@ import io.splashdam.broker.coordinator.group.streams.StickyTaskAssignor;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription.DescribedMember;
 import io.splashdam.broker.coordinator.group.streams.StreamsMember;
-import io.splashdam.broker.coordinator.group.streams.TaskId;
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
-import io.splashdam.broker.coordinator.group.streams.Topology;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.Comparator;
 import java.util.List;
@@ -81,7 +81,7 @@ final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeR
         if (!group.error().isNone()) {
             return failed(group.groupId(), group.error(), group.message());
         }
-        Topology topology = group.topology();
+        GroupTopology topology = group.topology();
         if (topology != null
                 && !topology.topics().stream()
                         .allMatch(topic -> permissions.authorizeTopic(AclOperation.DESCRIBE, topic))) {
@@ -108,7 +108,7 @@ final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeR
                 : described;
     }
 
-    private static StreamsGroupDescribeResponseData.Topology toWire(Topology topology) {
+    private static StreamsGroupDescribeResponseData.Topology toWire(GroupTopology topology) {
         List<Subtopology> subtopologies = topology.subtopologies().stream()
                 .map(each -> new Subtopology()
                         .setSubtopologyId(each.id())
@@ -165,7 +165,7 @@ final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeR
                 .setTargetAssignment(toWire(described.target()));
     }
 
-    private static List<TaskOffset> offsets(Map<TaskId, Long> offsets) {
+    private static List<TaskOffset> offsets(Map<GroupTask, Long> offsets) {
         return offsets.entrySet().stream()
                 .map(each -> new TaskOffset()
                         .setSubtopologyId(each.getKey().subtopologyId())
@@ -181,8 +181,8 @@ final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeR
                 .setWarmupTasks(ids(tasks.warmup()));
     }
 
-    private static List<TaskIds> ids(SortedSet<TaskId> tasks) {
-        return TaskId.bySubtopology(tasks).entrySet().stream()
+    private static List<TaskIds> ids(SortedSet<GroupTask> tasks) {
+        return GroupTask.bySubtopology(tasks).entrySet().stream()
                 .map(each -> new TaskIds().setSubtopologyId(each.getKey()).setPartitions(each.getValue()))
                 .toList();
     }

@@ -4,12 +4,12 @@ import io.splashdam.broker.coordinator.group.streams.EndpointPartitions;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
-import io.splashdam.broker.coordinator.group.streams.TaskId;
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
-import io.splashdam.broker.coordinator.group.streams.Topology;
-import io.splashdam.broker.coordinator.group.streams.Topology.CopartitionGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,8 +65,8 @@ final class StreamsHeartbeatMessages {
                 requestContext.host());
     }
 
-    private static Topology toCore(StreamsGroupHeartbeatRequestData.Topology topology) {
-        return new Topology(
+    private static GroupTopology toCore(StreamsGroupHeartbeatRequestData.Topology topology) {
+        return new GroupTopology(
                 topology.epoch(),
                 topology.subtopologies().stream()
                         .map(StreamsHeartbeatMessages::toCore)
@@ -100,22 +100,22 @@ final class StreamsHeartbeatMessages {
         return pairs;
     }
 
-    private static @Nullable SortedSet<TaskId> tasks(@Nullable List<StreamsGroupHeartbeatRequestData.TaskIds> list) {
+    private static @Nullable SortedSet<GroupTask> tasks(@Nullable List<StreamsGroupHeartbeatRequestData.TaskIds> list) {
         if (list == null) {
             return null;
         }
-        SortedSet<TaskId> tasks = new TreeSet<>();
+        SortedSet<GroupTask> tasks = new TreeSet<>();
         list.forEach(ids ->
-                ids.partitions().forEach(partition -> tasks.add(new TaskId(ids.subtopologyId(), partition))));
+                ids.partitions().forEach(partition -> tasks.add(new GroupTask(ids.subtopologyId(), partition))));
         return tasks;
     }
 
-    private static @Nullable SortedMap<TaskId, Long> offsets(@Nullable List<TaskOffset> list) {
+    private static @Nullable SortedMap<GroupTask, Long> offsets(@Nullable List<TaskOffset> list) {
         if (list == null) {
             return null;
         }
-        SortedMap<TaskId, Long> offsets = new TreeMap<>();
-        list.forEach(each -> offsets.put(new TaskId(each.subtopologyId(), each.partition()), each.offset()));
+        SortedMap<GroupTask, Long> offsets = new TreeMap<>();
+        list.forEach(each -> offsets.put(new GroupTask(each.subtopologyId(), each.partition()), each.offset()));
         return offsets;
     }
 
@@ -148,8 +148,8 @@ final class StreamsHeartbeatMessages {
                         endpoints.stream().map(StreamsHeartbeatMessages::toWire).toList());
     }
 
-    private static List<TaskIds> toWire(SortedSet<TaskId> tasks) {
-        return TaskId.bySubtopology(tasks).entrySet().stream()
+    private static List<TaskIds> toWire(SortedSet<GroupTask> tasks) {
+        return GroupTask.bySubtopology(tasks).entrySet().stream()
                 .map(each -> new TaskIds().setSubtopologyId(each.getKey()).setPartitions(each.getValue()))
                 .toList();
     }

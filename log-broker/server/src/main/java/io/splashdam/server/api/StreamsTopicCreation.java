@@ -6,7 +6,7 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.controller.Topics.NewTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -18,7 +18,7 @@ import io.splashdam.broker.config.TlsConfig;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.server.net.FrameHandler;
 import io.splashdam.server.sasl.BearerTokens;
-import io.splashdam.server.sasl.Exchange;
+import io.splashdam.server.sasl.ServerExchange;
 import io.splashdam.server.sasl.PlainExchange;
 import io.splashdam.server.sasl.ScramExchange;
 import io.splashdam.server.sasl.Users;
@@ -117,9 +117,9 @@ public final class NodeAuthentication implements Authentication {
         }
     }
 
-    private Function<String, Exchange> exchanges(SaslConfig sasl) {
+    private Function<String, ServerExchange> exchanges(SaslConfig sasl) {
         OAuthConfig oauth = sasl.oauth();
-        Exchange tokens = oauth == null ? null : new BearerTokens(oauth, verifiers, background, clock);
+        ServerExchange tokens = oauth == null ? null : new BearerTokens(oauth, verifiers, background, clock);
         return mechanism -> switch (mechanism) {
             case SaslConfig.PLAIN -> new PlainExchange(users, sasl.fixedUsers());
             case SaslConfig.OAUTHBEARER -> Objects.requireNonNull(tokens);
@@ -192,7 +192,7 @@ public final class NodeAuthentication implements Authentication {
 
     @Override
     public CompletableFuture<Boolean> verifyPassword(String user, String password) {
-        return users.verify(user, password, Map.of()).thenApply(Exchange.Accepted.class::isInstance);
+        return users.verify(user, password, Map.of()).thenApply(ServerExchange.Accepted.class::isInstance);
     }
 
     @Override

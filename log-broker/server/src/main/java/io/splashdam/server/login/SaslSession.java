@@ -8,7 +8,7 @@ import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.Payload;
 import io.splashdam.server.net.PendingResponse;
-import io.splashdam.server.sasl.Exchange;
+import io.splashdam.server.sasl.ServerExchange;
 import io.splashdam.server.wire.DecodedRequest;
 import io.splashdam.server.wire.RequestDecoder;
 import io.splashdam.server.wire.RequestHeader;
@@ -53,9 +53,9 @@ final class SaslSession {
     private String mechanism = "";
     private boolean hasHeaders;
     private int apiVersionsRequests;
-    private @Nullable Exchange exchange;
-    private Exchange.@Nullable Accepted login;
-    private long expiryMs = Exchange.Accepted.NEVER;
+    private @Nullable ServerExchange exchange;
+    private ServerExchange.@Nullable Accepted login;
+    private long expiryMs = ServerExchange.Accepted.NEVER;
 
     private enum State {
         NEW,
@@ -69,7 +69,7 @@ final class SaslSession {
      *
      * @param exchanges begins an exchange for an enabled mechanism
      */
-    record Context(SaslConfig config, Function<String, Exchange> exchanges, LoginAudit audit, InstantSource clock) {}
+    record Context(SaslConfig config, Function<String, ServerExchange> exchanges, LoginAudit audit, InstantSource clock) {}
 
     /** A response that has not been sent yet. It has no header after a handshake of version 0. */
     private record Reply(PendingResponse pending, @Nullable RequestHeader header) {
@@ -93,7 +93,7 @@ final class SaslSession {
     boolean admit(Frame frame) {
         ByteBuf bytes = frame.bytes();
         short key = bytes.readableBytes() < Short.BYTES ? -1 : bytes.getShort(bytes.readerIndex());
-        if (state == State.READY && (key != HANDSHAKE || expiryMs == Exchange.Accepted.NEVER)) {
+        if (state == State.READY && (key != HANDSHAKE || expiryMs == ServerExchange.Accepted.NEVER)) {
             return checkExpiry();
         }
         if (state == State.EXCHANGING && !hasHeaders) {
@@ -117,7 +117,7 @@ final class SaslSession {
     }
 
     private boolean checkExpiry() {
-        if (expiryMs != Exchange.Accepted.NEVER && context.clock().millis() >= expiryMs) {
+        if (expiryMs != ServerExchange.Accepted.NEVER && context.clock().millis() >= expiryMs) {
             context.audit()
                     .failed(connection, mechanism, Objects.requireNonNull(login).user(), "the session has expired");
             end();
@@ -144,7 +144,7 @@ final class SaslSession {
             reply.send(response);
         } else {
             fail(
-                    new Exchange.Rejected(
+                    new ServerExchange.Rejected(
                             "",
                             requested.equals("GSSAPI")
                                     ? SaslConfig.NO_GSSAPI
@@ -178,19 +178,19 @@ final class SaslSession {
                 });
     }
 
-    private void take(Exchange.Step step, Reply reply) {
-        if (step instanceof Exchange.Challenge challenge) {
+    private void take(ServerExchange.Step step, Reply reply) {
+        if (step instanceof ServerExchange.Challenge challenge) {
             reply.send(response(challenge.message()));
-        } else if (step instanceof Exchange.Accepted accepted) {
+        } else if (step instanceof ServerExchange.Accepted accepted) {
             accept(accepted, reply);
         } else {
-            reject((Exchange.Rejected) step, reply);
+            reject((ServerExchange.Rejected) step, reply);
         }
     }
 
-    private void accept(Exchange.Accepted accepted, Reply reply) {
+    private void accept(ServerExchange.Accepted accepted, Reply reply) {
         if (login != null && !login.user().equals(accepted.user())) {
-            reject(new Exchange.Rejected(accepted.user(), "a connection cannot change its user"), reply);
+            reject(new ServerExchange.Rejected(accepted.user(), "a connection cannot change its user"), reply);
             return;
         }
         long nowMs = context.clock().millis();
@@ -202,12 +202,12 @@ final class SaslSession {
         connection.loggedIn("User:" + accepted.user());
         context.audit().succeeded();
         reply.send(response(accepted.message())
-                .setSessionLifetimeMs(expiryMs == Exchange.Accepted.NEVER ? 0 : Math.max(1, expiryMs - nowMs)));
+                .setSessionLifetimeMs(expiryMs == ServerExchange.Accepted.NEVER ? 0 : Math.max(1, expiryMs - nowMs)));
         // The user may have been deleted while the password was verified.
         endIfRevoked();
     }
 
-    private void reject(Exchange.Rejected rejected, Reply reply) {
+    private void reject(ServerExchange.Rejected rejected, Reply reply) {
         fail(
                 rejected,
                 reply,
@@ -216,7 +216,7 @@ final class SaslSession {
                         .setErrorMessage("Authentication failed: " + rejected.reason()));
     }
 
-    private void fail(Exchange.Rejected rejected, Reply reply, ApiMessage response) {
+    private void fail(ServerExchange.Rejected rejected, Reply reply, ApiMessage response) {
         context.audit().failed(connection, mechanism, rejected.user(), rejected.reason());
         var unused =
                 connection.schedule(() -> reply.send(response), context.config().failureDelayMs());

@@ -24,7 +24,7 @@ import org.jose4j.lang.UnresolvableKeyException;
  * Implements the server's side of OAUTHBEARER (RFC 7628, KIP-768) for JSON Web Tokens that are signed with a public-key
  * algorithm. Keys and URLs in a token are ignored, and so are SASL extensions. Thread-safe: all logins share one object.
  */
-public final class BearerTokens implements Exchange {
+public final class BearerTokens implements ServerExchange {
     private static final int MAX_MESSAGE_CHARS = 64 << 10;
     private static final Pattern HEADER = Pattern.compile("[ny],(?:a=([^,]*))?,\\x01");
     private static final Pattern TOKEN =

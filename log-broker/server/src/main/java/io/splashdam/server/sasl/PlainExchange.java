@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param fixedUsers the users of the listener's JAAS entry
  */
-public record PlainExchange(Users users, Map<String, Secret> fixedUsers) implements Exchange {
+public record PlainExchange(Users users, Map<String, Secret> fixedUsers) implements ServerExchange {
     private static final int MAX_MESSAGE_CHARS = 4096;
 
     @Override

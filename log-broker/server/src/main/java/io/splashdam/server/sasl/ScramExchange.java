@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the server's side of SCRAM-SHA-256 and SCRAM-SHA-512 (RFC 5802, KIP-84), without channel binding. */
-public final class ScramExchange implements Exchange {
+public final class ScramExchange implements ServerExchange {
     private static final int MAX_MESSAGE_CHARS = 4096;
     private static final Pattern FIRST = Pattern.compile(
             "(?<header>[ny],(?:a=(?<identity>[^,]*))?,)(?<bare>n=(?<user>[^,]*),r=(?<nonce>[^,]+)(?<extensions>,.*|))");

@@ -29,7 +29,7 @@ public final class Users {
 
     private volatile SecurityImage image = SecurityImage.EMPTY;
 
-    private record Verified(String passwordMac, Exchange.Accepted login) {}
+    private record Verified(String passwordMac, ServerExchange.Accepted login) {}
 
     /**
      * Creates a store without users.
@@ -60,12 +60,12 @@ public final class Users {
     }
 
     /** Accepts a login if the key that the client has proved is that of the credential. */
-    Exchange.Step decide(
+    ServerExchange.Step decide(
             String user, ScramMechanism mechanism, ScramCredential credential, byte[] provedKey, String message) {
         BooleanSupplier isCurrent = () -> credential.equals(image.credential(user, mechanism));
         return MessageDigest.isEqual(provedKey, credential.storedKey()) && isCurrent.getAsBoolean()
-                ? new Exchange.Accepted(user, message, Exchange.Accepted.NEVER, isCurrent)
-                : Exchange.Rejected.wrongCredentials(user);
+                ? new ServerExchange.Accepted(user, message, ServerExchange.Accepted.NEVER, isCurrent)
+                : ServerExchange.Rejected.wrongCredentials(user);
     }
 
     /**
@@ -73,15 +73,15 @@ public final class Users {
      *
      * @param fixedUsers the users of the configuration, which hide those with the same name in the metadata
      */
-    public CompletableFuture<Exchange.Step> verify(String user, String password, Map<String, Secret> fixedUsers) {
+    public CompletableFuture<ServerExchange.Step> verify(String user, String password, Map<String, Secret> fixedUsers) {
         if (password.isEmpty()) {
-            return CompletableFuture.completedFuture(Exchange.Rejected.wrongCredentials(user));
+            return CompletableFuture.completedFuture(ServerExchange.Rejected.wrongCredentials(user));
         }
         Secret fixed = fixedUsers.get(user);
         Verified known = fixed == null
                 ? verified.get(user)
                 : new Verified(
-                        macOf(fixed.value()), new Exchange.Accepted(user, "", Exchange.Accepted.NEVER, () -> true));
+                        macOf(fixed.value()), new ServerExchange.Accepted(user, "", ServerExchange.Accepted.NEVER, () -> true));
         if (known != null
                 && MessageDigest.isEqual(Scram.utf8(known.passwordMac()), Scram.utf8(macOf(password)))
                 && known.login().isCurrent().getAsBoolean()) {
@@ -89,21 +89,21 @@ public final class Users {
         }
         return CompletableFuture.completedFuture(password)
                 .thenApplyAsync(given -> hashAndCompare(user, given), verifiers)
-                .thenApply(step -> fixed == null ? step : Exchange.Rejected.wrongCredentials(user));
+                .thenApply(step -> fixed == null ? step : ServerExchange.Rejected.wrongCredentials(user));
     }
 
-    private Exchange.Step hashAndCompare(String user, String password) {
+    private ServerExchange.Step hashAndCompare(String user, String password) {
         for (ScramMechanism mechanism : ScramMechanism.values()) {
             ScramCredential stored = credentialOrDecoy(user, mechanism);
             byte[] key = Passwords.salt(mechanism, password, stored.salt(), stored.iterations())
                     .toCredential()
                     .storedKey();
-            if (decide(user, mechanism, stored, key, "") instanceof Exchange.Accepted login) {
+            if (decide(user, mechanism, stored, key, "") instanceof ServerExchange.Accepted login) {
                 verified.put(user, new Verified(macOf(password), login));
                 return login;
             }
         }
-        return Exchange.Rejected.wrongCredentials(user);
+        return ServerExchange.Rejected.wrongCredentials(user);
     }
 
     private String macOf(String password) {

@@ -30,7 +30,7 @@ class ScramExchangeTest {
             Passwords.salt(SHA_256, "pencil", Scram.fromBase64("W22ZaJ0SNY7soEsUEjb6gQ=="), 4096);
 
     private final Users users = new Users(Runnable::run, new SecureRandom());
-    private Exchange exchange;
+    private ServerExchange exchange;
 
     @BeforeEach
     void addUser() {
@@ -40,21 +40,21 @@ class ScramExchangeTest {
     @Test
     void exampleOfTheRfcIsAccepted() {
         begin("user", SERVER_NONCE);
-        assertThat(((Exchange.Accepted) exchange.evaluate(FINAL).join()).message())
+        assertThat(((ServerExchange.Accepted) exchange.evaluate(FINAL).join()).message())
                 .isEqualTo("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
     }
 
     @Test
     void replayIsRejected() {
         begin("user", "fresh");
-        assertThat(exchange.evaluate(FINAL).join()).isEqualTo(Exchange.Rejected.wrongCredentials("user"));
+        assertThat(exchange.evaluate(FINAL).join()).isEqualTo(ServerExchange.Rejected.wrongCredentials("user"));
     }
 
     @Test
     void onlyTheRepeatedNonceOfOldLibrdkafkaIsTolerated() {
-        assertThat(prove("c=biws,r=" + CLIENT_NONCE + NONCE)).isInstanceOf(Exchange.Accepted.class);
+        assertThat(prove("c=biws,r=" + CLIENT_NONCE + NONCE)).isInstanceOf(ServerExchange.Accepted.class);
         for (String signed : List.of("c=biws,r=x" + NONCE, "c=biws,r=" + CLIENT_NONCE, "c=eSws,r=" + NONCE)) {
-            assertThat(prove(signed)).isEqualTo(Exchange.Rejected.wrongCredentials("user"));
+            assertThat(prove(signed)).isEqualTo(ServerExchange.Rejected.wrongCredentials("user"));
         }
     }
 
@@ -64,14 +64,14 @@ class ScramExchangeTest {
         assertThat(begin(user, SERVER_NONCE))
                 .isEqualTo(begin(user, SERVER_NONCE))
                 .endsWith(",i=8192");
-        assertThat(exchange.evaluate(FINAL).join()).isEqualTo(Exchange.Rejected.wrongCredentials(user));
+        assertThat(exchange.evaluate(FINAL).join()).isEqualTo(ServerExchange.Rejected.wrongCredentials(user));
     }
 
     @Test
     void userWhoIsDeletedDuringTheExchangeIsRejected() {
         begin("user", SERVER_NONCE);
         users.update(SecurityImage.EMPTY);
-        assertThat(exchange.evaluate(FINAL).join()).isInstanceOf(Exchange.Rejected.class);
+        assertThat(exchange.evaluate(FINAL).join()).isInstanceOf(ServerExchange.Rejected.class);
     }
 
     @ParameterizedTest
@@ -80,7 +80,7 @@ class ScramExchangeTest {
         assertThat(new ScramExchange("SCRAM-SHA-256", users, SERVER_NONCE)
                         .evaluate(message)
                         .join())
-                .isInstanceOf(Exchange.Rejected.class);
+                .isInstanceOf(ServerExchange.Rejected.class);
     }
 
     @Test
@@ -89,22 +89,22 @@ class ScramExchangeTest {
                 new ClientExchange(new NodeLogin("SCRAM-SHA-256", "user", new Secret("pencil")), new SecureRandom());
         exchange = new ScramExchange("SCRAM-SHA-256", users, SERVER_NONCE);
         String proof = client.answer(
-                ((Exchange.Challenge) exchange.evaluate(client.first()).join()).message());
+                ((ServerExchange.Challenge) exchange.evaluate(client.first()).join()).message());
 
         assertThatThrownBy(() -> client.answer("v=AAAA")).isInstanceOf(ProtocolException.class);
-        assertThat(client.answer(((Exchange.Accepted) exchange.evaluate(proof).join()).message()))
+        assertThat(client.answer(((ServerExchange.Accepted) exchange.evaluate(proof).join()).message()))
                 .isNull();
     }
 
     private String begin(String user, String serverNonce) {
         exchange = new ScramExchange("SCRAM-SHA-256", users, serverNonce);
-        return ((Exchange.Challenge)
+        return ((ServerExchange.Challenge)
                         exchange.evaluate("n,,n=" + user + ",r=" + CLIENT_NONCE).join())
                 .message();
     }
 
     /** Sends a final message with a correct proof. */
-    private Exchange.Step prove(String signed) {
+    private ServerExchange.Step prove(String signed) {
         String transcript = "n=user,r=" + CLIENT_NONCE + "," + begin("user", SERVER_NONCE) + "," + signed;
         byte[] proof = Scram.xor(
                 Scram.mac(SHA_256, PENCIL.hash(), "Client Key"),

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -9,9 +9,9 @@ import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import java.util.function.Function;
 
 /** Reads a store of a running task on the caller's thread, until the task is closed (ADR 61). Thread-safe. */
-record ActivePartition(StreamThread thread, KeyValueStore store, int partition, int partitions) implements SharedStore {
+record ActivePartition(StreamThread thread, RawStore store, int partition, int partitions) implements SharedStore {
     @Override
-    public <R> R read(Function<KeyValueStore, R> query) {
+    public <R> R read(Function<RawStore, R> query) {
         return store.read(query, this::closed);
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.KafkaStreams;
@@ -19,7 +19,7 @@ import io.splashdam.streams.engine.runtime.FollowedStores;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.GlobalStreamThread;
 import io.splashdam.streams.engine.runtime.GroupLayout;
-import io.splashdam.streams.engine.runtime.GroupSettings;
+import io.splashdam.streams.engine.runtime.MemberSettings;
 import io.splashdam.streams.engine.runtime.HostTasks;
 import io.splashdam.streams.engine.runtime.InputOffsets;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -182,7 +182,7 @@ public final class AppThreads {
     }
 
     private void prepareMembers(TopicWatch watch, StateDirectory opened, AppStores openStores) {
-        GroupSettings settings = GroupSettingsParser.parse(config, topology);
+        MemberSettings settings = MemberSettingsParser.parse(config, topology);
         Members sharing = new Members(
                 watch,
                 settings,
@@ -597,7 +597,7 @@ public final class AppThreads {
         }
 
         @Override
-        public <R> R ask(int partition, Function<KeyValueStore, R> query) {
+        public <R> R ask(int partition, Function<RawStore, R> query) {
             return store.read(query);
         }
     }

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.runtime.StreamThread;
@@ -72,7 +72,7 @@ final class LocalPartitions {
         for (StreamThread thread : app.threads()) {
             for (TaskId task : thread.hasEnded() ? Set.<TaskId>of() : thread.taskIds()) {
                 int number = task.partition();
-                KeyValueStore store = task.subtopology() == subTopology ? thread.store(spec.name(), number) : null;
+                RawStore store = task.subtopology() == subTopology ? thread.store(spec.name(), number) : null;
                 if (store != null) {
                     SharedStore active = new ActivePartition(thread, store, number, app.partitionCount(subTopology));
                     found.put(number, new Partition(number, thread.state() == ThreadState.RUNNING, view(active)));
@@ -93,7 +93,7 @@ final class LocalPartitions {
 
     private final class Global implements SharedStore {
         @Override
-        public <R> R read(Function<KeyValueStore, R> query) {
+        public <R> R read(Function<RawStore, R> query) {
             SharedStore shared = app.globalStore(spec.name());
             if (shared == null) {
                 throw new InvalidStateStoreException("Global store " + spec.name() + " is not open yet");
@@ -110,7 +110,7 @@ final class LocalPartitions {
         }
 
         @Override
-        public <R> R read(Function<KeyValueStore, R> query) {
+        public <R> R read(Function<RawStore, R> query) {
             return app.followedStores().read(task, spec.name(), query);
         }
     }

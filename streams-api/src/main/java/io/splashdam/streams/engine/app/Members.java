@@ -7,7 +7,7 @@ import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.GroupMember;
 import io.splashdam.streams.engine.runtime.GroupMemberTasks;
-import io.splashdam.streams.engine.runtime.GroupSettings;
+import io.splashdam.streams.engine.runtime.MemberSettings;
 import io.splashdam.streams.engine.runtime.HostTasks;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StateDirectory;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the threads of an application that shares its tasks with other instances. Each thread is a group member. */
 final class Members {
     private final TopicWatch topics;
-    private final GroupSettings settings;
+    private final MemberSettings settings;
     private final AppConfig config;
     private final InstanceContext instance;
     private final EngineConfig engineConfig;
@@ -40,7 +40,7 @@ final class Members {
     /** @param server {@code application.server}, or empty */
     Members(
             TopicWatch topics,
-            GroupSettings settings,
+            MemberSettings settings,
             AppConfig config,
             InstanceContext instance,
             EngineConfig engineConfig,
@@ -136,7 +136,7 @@ final class Members {
         }
 
         @Override
-        public GroupSettings settings() {
+        public MemberSettings settings() {
             return settings;
         }
 

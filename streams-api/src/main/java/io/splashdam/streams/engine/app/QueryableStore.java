@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.KeyRanges;
 import io.splashdam.streams.engine.stores.KeyValuePages;
@@ -32,7 +32,7 @@ public final class QueryableStore<K, V> extends KeyRanges<K, V> {
 
     private record Found(byte @Nullable [] value, int prefixBytes) {}
 
-    private static int prefixBytes(KeyValueStore store) {
+    private static int prefixBytes(RawStore store) {
         return store.spec().layout().prefixBytes();
     }
 
@@ -55,7 +55,7 @@ public final class QueryableStore<K, V> extends KeyRanges<K, V> {
     public long approximateNumEntries() {
         long count = 0;
         for (int partition = 0; partition < owner.partitions(); partition++) {
-            count += owner.has(partition) ? owner.ask(partition, KeyValueStore::approximateCount) : 0;
+            count += owner.has(partition) ? owner.ask(partition, RawStore::approximateCount) : 0;
         }
         return count;
     }

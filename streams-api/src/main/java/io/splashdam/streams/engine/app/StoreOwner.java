@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +18,6 @@ public interface StoreOwner {
         return null;
     }
 
-    /** Runs a query like {@link KeyValueStore#read}. */
-    <R> R ask(int partition, Function<KeyValueStore, R> question);
+    /** Runs a query like {@link RawStore#read}. */
+    <R> R ask(int partition, Function<RawStore, R> question);
 }

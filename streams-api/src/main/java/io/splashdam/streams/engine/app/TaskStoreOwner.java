@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.processor.TaskId;
@@ -27,9 +27,9 @@ record TaskStoreOwner(
     }
 
     @Override
-    public <R> R ask(int partition, Function<KeyValueStore, R> query) {
+    public <R> R ask(int partition, Function<RawStore, R> query) {
         for (StreamThread thread : threads) {
-            KeyValueStore found = thread.store(store, partition);
+            RawStore found = thread.store(store, partition);
             if (found != null && found.isOpen()) {
                 return new ActivePartition(thread, found, partition, partitions).read(query);
             }

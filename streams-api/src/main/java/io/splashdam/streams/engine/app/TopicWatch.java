@@ -60,7 +60,7 @@ final class TopicWatch implements AutoCloseable {
         this.config = config;
         this.logClient = logClient;
         this.exchange = exchange;
-        this.intervalMs = GroupSettingsParser.topicCheckIntervalMs(config);
+        this.intervalMs = MemberSettingsParser.topicCheckIntervalMs(config);
         this.onChange = onChange;
         this.plan = plan(topology, partitions(topology, topology.subTopologies()));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");

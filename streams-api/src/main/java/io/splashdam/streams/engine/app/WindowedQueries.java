@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.WindowEntries;
 import io.splashdam.streams.engine.stores.WindowedViews;
@@ -29,7 +29,7 @@ public final class WindowedQueries {
     private static WindowEntries.Asked asked(StoreOwner owner) {
         return new WindowEntries.Asked() {
             @Override
-            public <R> R ask(int part, Function<KeyValueStore, R> question) {
+            public <R> R ask(int part, Function<RawStore, R> question) {
                 return owner.ask(part, question);
             }
         };

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.delay;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -42,7 +42,7 @@ final class HeldRecords {
     private final String name;
     private final Punctuations punctuations;
     private final TaskThread thread;
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final Consumer<Row> next;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class TaskMetrics implements AutoCloseable {
     }
 
     /** Adds the metrics of a store, unless the application implements it. */
-    public void addStore(KeyValueStore store) {
+    public void addStore(RawStore store) {
         if (!(store.spec().type() instanceof StoreType.BuiltIn type)) {
             return;
         }

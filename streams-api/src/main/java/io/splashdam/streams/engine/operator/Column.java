@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +119,7 @@ public final class Column {
     }
 
     /** Loads the entries of a store whose keys are the rows from {@code from} to {@code to} (exclusive). */
-    void readAhead(KeyValueStore store, int from, int to) {
+    void readAhead(RawStore store, int from, int to) {
         store.readAhead(bytes(), at, length, from, to);
     }
 }

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.serde.Codec;
 
@@ -16,12 +16,12 @@ public record NextKeys(RecordBatch batch, int from, int to, Codec<?> codec, bool
      * Returns true if the keys are those of a store whose keys {@code storeCodec} writes. A store of the application is
      * never read ahead, because it would notice.
      */
-    public boolean areKeysOf(KeyValueStore store, Codec<?> storeCodec) {
+    public boolean areKeysOf(RawStore store, Codec<?> storeCodec) {
         return storeCodec.equals(codec) && store.external() == null;
     }
 
     /** Loads the entries of these keys with one lookup, if they {@linkplain #areKeysOf are keys of} the store. */
-    public void load(KeyValueStore store, Codec<?> storeCodec) {
+    public void load(RawStore store, Codec<?> storeCodec) {
         if (areKeysOf(store, storeCodec) && store.spec().shape().kind() == StoreShape.Kind.KEY_VALUE) {
             batch.keys().readAhead(store, from, to);
         }

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
@@ -38,7 +38,7 @@ public interface OperatorContext {
     Output output();
 
     /** Returns a store that is connected to the node. */
-    KeyValueStore store(String name);
+    RawStore store(String name);
 
     /** Gives all records of a store's changelog a header. Must be called while the task is built. */
     void setChangelogHeader(String store, Header header);

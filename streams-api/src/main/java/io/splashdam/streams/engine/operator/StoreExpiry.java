@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import java.util.function.IntConsumer;
 
 /**
@@ -14,7 +14,7 @@ import java.util.function.IntConsumer;
 public final class StoreExpiry {
     private static final int MAX_PER_COMMIT = 10_000;
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Expiry expiry;
     private final String name;
     private final TaskProgress taskProgress;
@@ -23,7 +23,7 @@ public final class StoreExpiry {
     private Punctuations.Scheduled commitSoon;
 
     /** Starts to expire the entries of a store, including those that an earlier run has left. */
-    public StoreExpiry(OperatorContext context, KeyValueStore store, Expiry expiry) {
+    public StoreExpiry(OperatorContext context, RawStore store, Expiry expiry) {
         this.store = store;
         this.expiry = expiry;
         this.name = context.name();

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ import java.util.Objects;
 public final class WatermarkSource implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Map<String, Long> kept = new HashMap<>();
 
     private WatermarkSource(OperatorContext context, String store) {

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.processor;
 
 import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -212,8 +212,8 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
         });
     }
 
-    private KeyValueStore store(String name) {
-        KeyValueStore store = context.store(name);
+    private RawStore store(String name) {
+        RawStore store = context.store(name);
         if (store.external() instanceof DirectStore own) {
             direct.add(own);
             own.setCaller(this);

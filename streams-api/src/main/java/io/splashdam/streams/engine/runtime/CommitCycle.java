@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.task.Task;
 import java.util.HashMap;
@@ -162,7 +162,7 @@ final class CommitCycle {
         }
         StateStores stores = task.stores();
         if (stores != null) {
-            for (KeyValueStore store : stores.all()) {
+            for (RawStore store : stores.all()) {
                 String input = store.spec().sourceTopic();
                 Long next = input == null
                         ? null

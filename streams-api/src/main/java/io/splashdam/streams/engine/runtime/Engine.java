@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.task.Task;
@@ -518,7 +518,7 @@ public final class Engine implements AutoCloseable {
     }
 
     /** Returns the partitions of a store that this engine has. */
-    public List<KeyValueStore> store(String name) {
+    public List<RawStore> store(String name) {
         return running.keySet().stream()
                 .map(TaskId::partition)
                 .distinct()
@@ -530,13 +530,13 @@ public final class Engine implements AutoCloseable {
 
     /**
      * Returns a partition of a store, or null if this engine does not have the task. May be called by any thread, which
-     * must then use {@link KeyValueStore#read}.
+     * must then use {@link RawStore#read}.
      */
-    public @Nullable KeyValueStore store(String name, int partition) {
+    public @Nullable RawStore store(String name, int partition) {
         for (Task task : running.values()) {
             StateStores opened = task.stores();
             if (opened != null && task.id().partition() == partition) {
-                for (KeyValueStore store : opened.all()) {
+                for (RawStore store : opened.all()) {
                     if (store.name().equals(name)) {
                         return store;
                     }

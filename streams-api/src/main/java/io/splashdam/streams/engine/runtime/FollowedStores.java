@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.streams.engine.task.TaskPosition;
 import io.splashdam.streams.errors.InvalidStateStoreException;
@@ -113,7 +113,7 @@ public final class FollowedStores {
      *
      * @throws InvalidStateStoreException if the task has started or has left this instance
      */
-    public <R> R read(TaskId task, String store, Function<KeyValueStore, R> query) {
+    public <R> R read(TaskId task, String store, Function<RawStore, R> query) {
         Followed followed = tasks.get(task);
         if (followed != null) {
             synchronized (followed.stores) {

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
@@ -324,12 +324,12 @@ public final class GlobalStores implements AutoCloseable {
 
     private record SharedGlobalStore(GlobalStores all, String name) implements SharedStore {
         @Override
-        public <R> R read(Function<KeyValueStore, R> query) {
+        public <R> R read(Function<RawStore, R> query) {
             return all.read(name, query);
         }
     }
 
-    private <R> R read(String name, Function<KeyValueStore, R> query) {
+    private <R> R read(String name, Function<RawStore, R> query) {
         FilledStore store = byStore.get(name);
         if (store == null) {
             throw notOpen(name);

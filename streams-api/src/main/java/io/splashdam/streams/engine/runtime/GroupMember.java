@@ -53,7 +53,7 @@ public interface GroupMember extends RecordSource {
         Map<TaskId, Long> knownEnds();
 
         /** Returns the settings of the group. */
-        GroupSettings settings();
+        MemberSettings settings();
 
         /** Returns the topics of the sub-topologies. */
         List<SubTopologyTopics> topics();

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.state.DamagedStateException;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
@@ -384,7 +384,7 @@ public final class StreamThread {
     }
 
     /** Returns {@link Engine#store(String, int)}. May be called by any thread. */
-    public @Nullable KeyValueStore store(String name, int partition) {
+    public @Nullable RawStore store(String name, int partition) {
         return engine.store(name, partition);
     }
 

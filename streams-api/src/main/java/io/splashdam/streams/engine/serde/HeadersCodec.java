@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoredHeaders;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +24,7 @@ public record HeadersCodec<T>(Codec<T> inner, Supplier<Headers> current) impleme
     }
 
     /** Returns the headers of the changelog record of a changed slot. */
-    public static List<Header> ofChange(KeyValueStore store, int slot) {
+    public static List<Header> ofChange(RawStore store, int slot) {
         if (store.isPresent(slot)) {
             return List.of(headers(
                             store.arena(),

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ExternalStore;
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.query.FailureReason;
 import io.splashdam.streams.query.Position;
@@ -33,7 +33,7 @@ final class BuiltInQueries {
                     case SESSION -> WindowQueries.planSessions(access, query);
                     case VERSIONED -> VersionQueries.plan(access, query);
                 };
-        ExternalStore external = access.<@Nullable ExternalStore>read(KeyValueStore::external);
+        ExternalStore external = access.<@Nullable ExternalStore>read(RawStore::external);
         // A store of the application checks the bound and reports its position itself.
         QueryResult<R> result = plan.isEmpty() && external instanceof DirectStore own
                 ? own.query(query, bound, config)
@@ -53,7 +53,7 @@ final class BuiltInQueries {
             Optional<Supplier<@Nullable Object>> plan,
             PositionBound bound) {
         Position position = access.read(store -> position(store, access.isCommitted()));
-        InputPosition input = access.<@Nullable InputPosition>read(KeyValueStore::inputPosition);
+        InputPosition input = access.<@Nullable InputPosition>read(RawStore::inputPosition);
         int partition = input == null ? 0 : input.partition();
         QueryResult<R> outcome;
         if (plan.isEmpty()) {
@@ -78,7 +78,7 @@ final class BuiltInQueries {
         }
     }
 
-    static Position position(KeyValueStore store, boolean isCommitted) {
+    static Position position(RawStore store, boolean isCommitted) {
         InputPosition input = store.inputPosition();
         return Position.fromMap(input == null ? Map.of() : input.offsets(isCommitted && store.allowsCommittedReads()));
     }

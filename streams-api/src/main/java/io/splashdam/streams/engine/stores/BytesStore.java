@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.InputPosition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreFormat;
@@ -100,11 +100,11 @@ abstract class BytesStore implements StateStore {
         return stores != null ? stores : open(new MemoryBackend(1));
     }
 
-    final synchronized <R extends @Nullable Object> R read(Function<KeyValueStore, R> query) {
+    final synchronized <R extends @Nullable Object> R read(Function<RawStore, R> query) {
         return query.apply(stores().all().get(0));
     }
 
-    final synchronized void write(Consumer<KeyValueStore> change) {
+    final synchronized void write(Consumer<RawStore> change) {
         StateStores opened = stores();
         change.accept(opened.all().get(0));
         writes++;
@@ -126,7 +126,7 @@ abstract class BytesStore implements StateStore {
     final WindowEntries<Bytes, byte[]> windowEntries(long windowSizeMs) {
         WindowEntries.Asked locked = new WindowEntries.Asked() {
             @Override
-            public <R> R ask(int part, Function<KeyValueStore, R> query) {
+            public <R> R ask(int part, Function<RawStore, R> query) {
                 return read(query);
             }
         };
@@ -149,7 +149,7 @@ abstract class BytesStore implements StateStore {
     public <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
         SharedStore locked = new SharedStore() {
             @Override
-            public <T> T read(Function<KeyValueStore, T> reader) {
+            public <T> T read(Function<RawStore, T> reader) {
                 return BytesStore.this.read(reader);
             }
         };

@@ -25,7 +25,7 @@ public interface DirectStore {
     void setCaller(Caller caller);
 
     /** Returns the store of the application behind a store of a task, or null if the engine's views must be used. */
-    static @Nullable StateStore of(io.splashdam.state.KeyValueStore store) {
+    static @Nullable StateStore of(io.splashdam.state.RawStore store) {
         return store.external() instanceof DirectStore direct ? direct.store() : null;
     }
 

@@ -43,7 +43,7 @@ class KeyValueBytesStore extends BytesStore implements KeyValueBytes {
 
     @Override
     public long approximateNumEntries() {
-        return read(io.splashdam.state.KeyValueStore::approximateCount);
+        return read(io.splashdam.state.RawStore::approximateCount);
     }
 
     static final class Timestamped extends KeyValueBytesStore implements TimestampedBytesStore {

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.KeyRange;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StorePage;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
@@ -32,7 +32,7 @@ public final class KeyValuePages<K, V> implements KeyValueIterator<K, V> {
     @FunctionalInterface
     public interface Asked {
         @Nullable
-        StorePage ask(int part, Function<KeyValueStore, StorePage> question);
+        StorePage ask(int part, Function<RawStore, StorePage> question);
     }
 
     /** @param isPrefixKept true: the serde reads what lies before a value, too */

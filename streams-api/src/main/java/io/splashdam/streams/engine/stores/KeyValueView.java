@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A store of bytes in its own types. Owned by the task's thread. */
 class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, TaskStore {
-    private final io.splashdam.state.KeyValueStore store;
+    private final io.splashdam.state.RawStore store;
     private final StoreAccess access;
     private final ValueForm form;
     private final Codec<K> keySerde;

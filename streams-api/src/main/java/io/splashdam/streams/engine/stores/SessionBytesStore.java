@@ -41,7 +41,7 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
 
     @Override
     public void put(Windowed<Bytes> session, byte @Nullable [] value) {
-        write(store -> new io.splashdam.state.SessionStore(store)
+        write(store -> new io.splashdam.state.RawSessionStore(store)
                 .put(
                         session.key().get(),
                         session.window().start(),
@@ -57,7 +57,7 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
     @Override
     public byte @Nullable [] fetchSession(Bytes key, long startMs, long endMs) {
         return entries.value(
-                0, store -> new io.splashdam.state.SessionStore(store).fetchSession(key.get(), startMs, endMs));
+                0, store -> new io.splashdam.state.RawSessionStore(store).fetchSession(key.get(), startMs, endMs));
     }
 
     @Override

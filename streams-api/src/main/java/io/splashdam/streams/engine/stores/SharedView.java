@@ -82,7 +82,7 @@ class SharedView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, T
 
     @Override
     public long approximateNumEntries() {
-        return access.read(io.splashdam.state.KeyValueStore::approximateCount);
+        return access.read(io.splashdam.state.RawStore::approximateCount);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.serde.Codec;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record StoreAccess(
         StoreSpec spec,
         SharedStore partition,
-        @Nullable KeyValueStore writable,
+        @Nullable RawStore writable,
         Codec<Object> keys,
         Codec<Object> values,
         long windowSizeMs,
@@ -35,10 +35,10 @@ public record StoreAccess(
         implements WindowEntries.Asked {
 
     /** Returns the access of a store's own thread. */
-    public static StoreAccess ofTask(KeyValueStore store, Codec<?> keys, Codec<?> values, long windowSizeMs) {
+    public static StoreAccess ofTask(RawStore store, Codec<?> keys, Codec<?> values, long windowSizeMs) {
         SharedStore direct = new SharedStore() {
             @Override
-            public <R> R read(Function<KeyValueStore, R> query) {
+            public <R> R read(Function<RawStore, R> query) {
                 return query.apply(store);
             }
         };
@@ -64,17 +64,17 @@ public record StoreAccess(
         return new StoreAccess(spec, partition, null, keys, values, windowSizeMs, isHiding);
     }
 
-    <R> R read(Function<KeyValueStore, R> query) {
+    <R> R read(Function<RawStore, R> query) {
         return partition.read(isCommitted ? store -> store.readCommitted(query) : query);
     }
 
     @Override
-    public <R> R ask(int part, Function<KeyValueStore, R> query) {
+    public <R> R ask(int part, Function<RawStore, R> query) {
         return read(query);
     }
 
     /** Returns the store for a change, or throws an {@link UnsupportedOperationException}. */
-    KeyValueStore forWriting() {
+    RawStore forWriting() {
         if (writable == null) {
             throw new UnsupportedOperationException("This view of store " + spec.name() + " is read-only");
         }

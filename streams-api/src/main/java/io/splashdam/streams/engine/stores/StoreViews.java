@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.typed.TypedStore;
@@ -18,7 +18,7 @@ public final class StoreViews {
      * @param dropped called for each entry that is too old to be put
      */
     public static StateStore of(
-            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+            RawStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
         StateStore direct = DirectStore.of(store);
         return direct != null
                 ? direct
@@ -30,7 +30,7 @@ public final class StoreViews {
 
     /** Returns a view like {@link #of}, but of the values alone. */
     public static StateStore plain(
-            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+            RawStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
         StateStore direct = DirectStore.of(store);
         if (direct != null) {
             return direct instanceof TypedStore<?, ?, ?> typed ? typed.withoutTimestamps() : direct;
@@ -40,7 +40,7 @@ public final class StoreViews {
 
     /** Returns a view like {@link #of}, but without headers. */
     public static StateStore timestamped(
-            KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
+            RawStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped) {
         ValueForm form = store.spec().layout().hasTimestamp() ? ValueForm.TIMESTAMPED : ValueForm.PLAIN;
         StateStore direct = DirectStore.of(store);
         return direct != null
@@ -50,7 +50,7 @@ public final class StoreViews {
 
     /** Returns the view for other threads than the store's own. Processors get it for a global store. */
     public static StateStore ofShared(SharedStore shared, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs) {
-        return ofShared(shared.read(KeyValueStore::spec), shared, keySerde, valueSerde, windowSizeMs);
+        return ofShared(shared.read(RawStore::spec), shared, keySerde, valueSerde, windowSizeMs);
     }
 
     /**

@@ -48,6 +48,6 @@ public interface TaskStore extends StateStore {
 
     @Override
     default boolean isOpen() {
-        return access().read(io.splashdam.state.KeyValueStore::isOpen);
+        return access().read(io.splashdam.state.RawStore::isOpen);
     }
 }

@@ -53,12 +53,12 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
 
     @Override
     public void put(Bytes key, byte @Nullable [] value, long windowStartMs) {
-        write(store -> new io.splashdam.state.WindowStore(store).put(key.get(), windowStartMs, value));
+        write(store -> new io.splashdam.state.RawWindowStore(store).put(key.get(), windowStartMs, value));
     }
 
     @Override
     public byte @Nullable [] fetch(Bytes key, long timeMs) {
-        return entries.value(0, store -> new io.splashdam.state.WindowStore(store).fetch(key.get(), timeMs));
+        return entries.value(0, store -> new io.splashdam.state.RawWindowStore(store).fetch(key.get(), timeMs));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StorePage;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
@@ -35,7 +35,7 @@ public final class WindowEntries<K, V> {
     /** Lets a question be asked of one part where it may be asked. */
     @FunctionalInterface
     public interface Asked {
-        <R> R ask(int part, Function<KeyValueStore, R> question);
+        <R> R ask(int part, Function<RawStore, R> question);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class WindowEntries<K, V> {
     }
 
     /** The value of one window or session, or null. */
-    public @Nullable V value(int part, Function<KeyValueStore, byte @Nullable []> question) {
+    public @Nullable V value(int part, Function<RawStore, byte @Nullable []> question) {
         byte[] found = asked.<byte @Nullable []>ask(part, store -> {
             byte[] stored = question.apply(store);
             return stored == null ? null : Arrays.copyOfRange(stored, prefixBytes(store), stored.length);
@@ -106,7 +106,7 @@ public final class WindowEntries<K, V> {
         return walk;
     }
 
-    private int prefixBytes(KeyValueStore store) {
+    private int prefixBytes(RawStore store) {
         return isPrefixKept ? 0 : store.spec().layout().prefixBytes();
     }
 

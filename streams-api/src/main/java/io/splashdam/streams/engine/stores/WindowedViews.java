@@ -69,7 +69,7 @@ public final class WindowedViews {
         public @Nullable V fetch(K key, long timeMs) {
             byte[] bytes = entries.bytes(key);
             return entries.value(
-                    partOf.applyAsInt(bytes), store -> new io.splashdam.state.WindowStore(store).fetch(bytes, timeMs));
+                    partOf.applyAsInt(bytes), store -> new io.splashdam.state.RawWindowStore(store).fetch(bytes, timeMs));
         }
 
         @Override
@@ -140,9 +140,9 @@ public final class WindowedViews {
             this.valueSerde = access.values(form);
         }
 
-        private io.splashdam.state.WindowStore forWriting() {
+        private io.splashdam.state.RawWindowStore forWriting() {
             if (store == null) {
-                store = new io.splashdam.state.WindowStore(access.forWriting());
+                store = new io.splashdam.state.RawWindowStore(access.forWriting());
             }
             return store;
         }
@@ -248,7 +248,7 @@ public final class WindowedViews {
             byte[] bytes = entries.bytes(key);
             return entries.value(
                     partOf.applyAsInt(bytes),
-                    store -> new io.splashdam.state.SessionStore(store)
+                    store -> new io.splashdam.state.RawSessionStore(store)
                             .fetchSession(bytes, sessionStartMs, sessionEndMs));
         }
 
@@ -289,9 +289,9 @@ public final class WindowedViews {
             this.valueSerde = access.values(form);
         }
 
-        private io.splashdam.state.SessionStore forWriting() {
+        private io.splashdam.state.RawSessionStore forWriting() {
             if (store == null) {
-                store = new io.splashdam.state.SessionStore(access.forWriting());
+                store = new io.splashdam.state.RawSessionStore(access.forWriting());
             }
             return store;
         }

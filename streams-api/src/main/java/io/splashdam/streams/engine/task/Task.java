@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoredHeaders;
@@ -235,7 +235,7 @@ public final class Task implements AutoCloseable {
                 || (stores != null && stores.all().stream().anyMatch(Task::hasRetention));
     }
 
-    private static boolean hasRetention(KeyValueStore store) {
+    private static boolean hasRetention(RawStore store) {
         return store.spec().shape().kind() != StoreShape.Kind.KEY_VALUE || store.expiry() != null;
     }
 
@@ -327,7 +327,7 @@ public final class Task implements AutoCloseable {
         int changes = 0;
         if (stores != null) {
             stores.writeThrough();
-            for (KeyValueStore store : stores.all()) {
+            for (RawStore store : stores.all()) {
                 Outputs.TopicOutput changelog = changelogs.get(store.name());
                 if (changelog != null) {
                     writeChangelog(store, changelog);
@@ -354,7 +354,7 @@ public final class Task implements AutoCloseable {
         return timeMs == TaskProgress.NONE || timeMs - nowMs > MAX_CHANGE_AHEAD_MS ? nowMs : timeMs;
     }
 
-    private void writeChangelog(KeyValueStore store, Outputs.TopicOutput changelog) {
+    private void writeChangelog(RawStore store, Outputs.TopicOutput changelog) {
         VersionChanges versions = store.versionChanges();
         if (versions != null) {
             versions.forEach((timeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> changelog.append(

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateStores;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.StreamsMetrics;
@@ -155,7 +155,7 @@ public final class TaskBuilder {
         taskProgress.wallClock(environment.nowMs());
         if (stores != null
                 && QuerySettings.allowsCommittedReads(environment.serdes().appConfigs())) {
-            stores.all().forEach(KeyValueStore::allowCommittedReads);
+            stores.all().forEach(RawStore::allowCommittedReads);
         }
 
         for (TopologyNode topologyNode : part.nodes()) {
@@ -200,7 +200,7 @@ public final class TaskBuilder {
 
     private void setPositions(Task task, StateStores stores) {
         Set<String> delayed = delayedStores.of(part);
-        for (KeyValueStore store : stores.all()) {
+        for (RawStore store : stores.all()) {
             store.setInputPosition(task.position().ofStore(store.spec().isLogged(), delayed.contains(store.name())));
         }
     }
@@ -397,7 +397,7 @@ public final class TaskBuilder {
         }
 
         @Override
-        public KeyValueStore store(String name) {
+        public RawStore store(String name) {
             if (stores == null || !node.stores().contains(name)) {
                 throw new TopologyException("processor " + node.name() + " is not connected to store " + name
                         + "; name it where the processor is added, or with connectProcessorAndStateStores");

@@ -2,10 +2,10 @@ package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.coordinator.group.streams.EndpointPartitions;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
-import io.splashdam.broker.coordinator.group.streams.TaskId;
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
-import io.splashdam.broker.coordinator.group.streams.Topology;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class KafkaStreamsMessages {
                 .setShutdownApplication(request.isShutdownRequested());
     }
 
-    private static StreamsGroupHeartbeatRequestData.Topology kafkas(Topology topology) {
+    private static StreamsGroupHeartbeatRequestData.Topology kafkas(GroupTopology topology) {
         var data = new StreamsGroupHeartbeatRequestData.Topology().setEpoch(topology.epoch());
         topology.subtopologies()
                 .forEach(each -> data.subtopologies()
@@ -87,7 +87,7 @@ final class KafkaStreamsMessages {
                 .toList();
     }
 
-    private static List<TaskOffset> offsets(Map<TaskId, Long> offsets) {
+    private static List<TaskOffset> offsets(Map<GroupTask, Long> offsets) {
         return offsets.entrySet().stream()
                 .map(each -> new TaskOffset()
                         .setSubtopologyId(each.getKey().subtopologyId())
@@ -96,10 +96,10 @@ final class KafkaStreamsMessages {
                 .toList();
     }
 
-    private static @Nullable List<TaskIds> ids(@Nullable SortedSet<TaskId> tasks) {
+    private static @Nullable List<TaskIds> ids(@Nullable SortedSet<GroupTask> tasks) {
         return tasks == null
                 ? null
-                : TaskId.bySubtopology(tasks).entrySet().stream()
+                : GroupTask.bySubtopology(tasks).entrySet().stream()
                         .map(each ->
                                 new TaskIds().setSubtopologyId(each.getKey()).setPartitions(each.getValue()))
                         .toList();
@@ -109,10 +109,10 @@ final class KafkaStreamsMessages {
         return new Tasks(tasks(response.activeTasks()), tasks(response.standbyTasks()), tasks(response.warmupTasks()));
     }
 
-    private static SortedSet<TaskId> tasks(List<StreamsGroupHeartbeatResponseData.TaskIds> list) {
-        SortedSet<TaskId> tasks = new TreeSet<>();
+    private static SortedSet<GroupTask> tasks(List<StreamsGroupHeartbeatResponseData.TaskIds> list) {
+        SortedSet<GroupTask> tasks = new TreeSet<>();
         list.forEach(ids ->
-                ids.partitions().forEach(partition -> tasks.add(new TaskId(ids.subtopologyId(), partition))));
+                ids.partitions().forEach(partition -> tasks.add(new GroupTask(ids.subtopologyId(), partition))));
         return tasks;
     }
 

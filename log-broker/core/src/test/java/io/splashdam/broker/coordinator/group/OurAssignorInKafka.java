@@ -2,7 +2,7 @@ package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.coordinator.group.streams.StickyTaskAssignor;
 import io.splashdam.broker.coordinator.group.streams.StickyTaskAssignor.MemberSpec;
-import io.splashdam.broker.coordinator.group.streams.TaskId;
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
 import java.util.HashMap;
 import java.util.List;
@@ -28,12 +28,12 @@ public final class OurAssignorInKafka implements TaskAssignor {
 
     @Override
     public GroupAssignment assign(GroupSpec group, TopologyDescriber topology) {
-        SortedSet<TaskId> tasks = new TreeSet<>();
+        SortedSet<GroupTask> tasks = new TreeSet<>();
         for (String id : topology.subtopologies()) {
             IntStream.range(0, topology.maxNumInputPartitions(id))
-                    .forEach(partition -> tasks.add(new TaskId(id, partition)));
+                    .forEach(partition -> tasks.add(new GroupTask(id, partition)));
         }
-        SortedSet<TaskId> stateful = new TreeSet<>(tasks);
+        SortedSet<GroupTask> stateful = new TreeSet<>(tasks);
         stateful.removeIf(task -> !topology.isStateful(task.subtopologyId()));
         List<MemberSpec> members = group.memberIds().stream()
                 .map(id -> spec(id, group.memberMetadata(id), group.memberAssignmentState(id)))
@@ -51,23 +51,23 @@ public final class OurAssignorInKafka implements TaskAssignor {
     }
 
     private static MemberSpec spec(String id, MemberAssignmentMetadata metadata, MemberAssignmentState state) {
-        Map<TaskId, Long> offsets = new HashMap<>();
+        Map<GroupTask, Long> offsets = new HashMap<>();
         state.taskOffsets()
                 .forEach((subtopology, partitions) -> partitions.forEach(
-                        (partition, offset) -> offsets.put(new TaskId(subtopology, partition), offset)));
+                        (partition, offset) -> offsets.put(new GroupTask(subtopology, partition), offset)));
         Tasks current = new Tasks(ours(state.activeTasks()), ours(state.standbyTasks()), ours(state.warmupTasks()));
         return new MemberSpec(id, metadata.processId(), metadata.clientTags(), current, offsets);
     }
 
-    private static SortedSet<TaskId> ours(Map<String, Set<Integer>> partitions) {
-        SortedSet<TaskId> tasks = new TreeSet<>();
-        partitions.forEach((id, numbers) -> numbers.forEach(number -> tasks.add(new TaskId(id, number))));
+    private static SortedSet<GroupTask> ours(Map<String, Set<Integer>> partitions) {
+        SortedSet<GroupTask> tasks = new TreeSet<>();
+        partitions.forEach((id, numbers) -> numbers.forEach(number -> tasks.add(new GroupTask(id, number))));
         return tasks;
     }
 
-    private static Map<String, Set<Integer>> kafkas(SortedSet<TaskId> tasks) {
+    private static Map<String, Set<Integer>> kafkas(SortedSet<GroupTask> tasks) {
         Map<String, Set<Integer>> partitions = new HashMap<>();
-        TaskId.bySubtopology(tasks).forEach((id, numbers) -> partitions.put(id, Set.copyOf(numbers)));
+        GroupTask.bySubtopology(tasks).forEach((id, numbers) -> partitions.put(id, Set.copyOf(numbers)));
         return partitions;
     }
 }

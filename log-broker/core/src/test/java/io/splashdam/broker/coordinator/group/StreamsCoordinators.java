@@ -25,7 +25,7 @@ import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsRequestCheck;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -10,11 +10,11 @@ import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus.Code;
-import io.splashdam.broker.coordinator.group.streams.TaskId;
-import io.splashdam.broker.coordinator.group.streams.Topology;
-import io.splashdam.broker.coordinator.group.streams.Topology.CopartitionGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what {@link StreamsSimulation} does not cover: limits, expiration, and what differs from Kafka on purpose. */
 class StreamsGroupsTest {
-    private static final Topology ONE = topology(source("0", "topic"));
+    private static final GroupTopology ONE = topology(source("0", "topic"));
 
     private final GroupCoordinatorFixture world = withTopics(new GroupCoordinatorFixture());
 
@@ -41,7 +41,7 @@ class StreamsGroupsTest {
 
     @Test
     void onlyAnEmptyGroupAcceptsAnotherTopologyAndKeepsItsOffsets() {
-        Topology two = topology(source("0", "topic"), source("1", "wide"));
+        GroupTopology two = topology(source("0", "topic"), source("1", "wide"));
         int epoch = beat("a", 0, ONE).memberEpoch();
         assertThat(world.commit("g", epoch, "a", 17)).isEqualTo(ErrorCode.NONE);
         assertThat(beat("b", 0, two).error()).isEqualTo(ErrorCode.INVALID_REQUEST);
@@ -88,8 +88,8 @@ class StreamsGroupsTest {
     void invalidTopologiesAreRejectedAndLeaveNothingBehind() {
         var loop = new InternalTopic("loop", 0, (short) 0, Map.of());
         var outOfRange = new CopartitionGroup(List.of((short) 1), List.of(), List.of());
-        for (Topology invalid : List.of(
-                new Topology(-1, ONE.subtopologies()),
+        for (GroupTopology invalid : List.of(
+                new GroupTopology(-1, ONE.subtopologies()),
                 topology(source("0", "topic"), source("0", "wide")),
                 topology(new Subtopology(
                         "0", List.of(), List.of(), List.of(), List.of("loop"), List.of(loop), List.of())),
@@ -128,7 +128,7 @@ class StreamsGroupsTest {
     void repeatedSourceTopicDoesNotMultiplyThePartitionsOfAnEndpoint() {
         var repeated = new Subtopology(
                 "0", Collections.nCopies(3, "topic"), List.of(), List.of(), List.of(), List.of(), List.of());
-        Topology topology = topology(source("1", "topic"), repeated);
+        GroupTopology topology = topology(source("1", "topic"), repeated);
 
         var response = send(world, request("a", 0, topology, null, false, new UserEndpoint("host", 1)));
 
@@ -138,23 +138,23 @@ class StreamsGroupsTest {
                 .isEqualTo(Map.of("topic", List.of(0, 1)));
     }
 
-    private static Topology copies(int count, String topic) {
-        return new Topology(
+    private static GroupTopology copies(int count, String topic) {
+        return new GroupTopology(
                 0,
                 IntStream.range(0, count)
                         .mapToObj(number -> source("s" + number, topic))
                         .toList());
     }
 
-    private static Topology topology(Subtopology... subtopologies) {
-        return new Topology(0, List.of(subtopologies));
+    private static GroupTopology topology(Subtopology... subtopologies) {
+        return new GroupTopology(0, List.of(subtopologies));
     }
 
     private static Subtopology source(String id, String topic) {
         return new Subtopology(id, List.of(topic), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
-    private StreamsHeartbeatResponse beat(String memberId, int epoch, @Nullable Topology topology) {
+    private StreamsHeartbeatResponse beat(String memberId, int epoch, @Nullable GroupTopology topology) {
         return send(world, request(memberId, epoch, topology, null, false));
     }
 
@@ -163,18 +163,18 @@ class StreamsGroupsTest {
     }
 
     private static StreamsHeartbeatRequest request(
-            String memberId, int epoch, @Nullable Topology topology, @Nullable String instanceId, boolean isShutdown) {
+            String memberId, int epoch, @Nullable GroupTopology topology, @Nullable String instanceId, boolean isShutdown) {
         return request(memberId, epoch, topology, instanceId, isShutdown, null);
     }
 
     private static StreamsHeartbeatRequest request(
             String memberId,
             int epoch,
-            @Nullable Topology topology,
+            @Nullable GroupTopology topology,
             @Nullable String instanceId,
             boolean isShutdown,
             @Nullable UserEndpoint endpoint) {
-        SortedSet<TaskId> none = new TreeSet<>();
+        SortedSet<GroupTask> none = new TreeSet<>();
         return new StreamsHeartbeatRequest(
                 "g",
                 memberId,

@@ -10,12 +10,12 @@ import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupState;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
-import io.splashdam.broker.coordinator.group.streams.TaskId;
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
-import io.splashdam.broker.coordinator.group.streams.Topology;
-import io.splashdam.broker.coordinator.group.streams.Topology.CopartitionGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -145,7 +145,7 @@ final class StreamsSimulation {
         List<Object> claims = new ArrayList<>();
         for (Client client : members()) {
             claims.addAll(client.owned.active());
-            Set<TaskId> open = new HashSet<>(client.owned.active());
+            Set<GroupTask> open = new HashSet<>(client.owned.active());
             open.addAll(client.owned.standby());
             open.forEach(task -> claims.add(task + " in process " + client.process));
         }
@@ -239,7 +239,7 @@ final class StreamsSimulation {
         }
 
         void beat(boolean isResponseLost) {
-            StreamsHeartbeatResponse response = send(epoch, epoch == 0 ? new Topology(1, subtopologies) : null);
+            StreamsHeartbeatResponse response = send(epoch, epoch == 0 ? new GroupTopology(1, subtopologies) : null);
             reported = isResponseLost
                     ? null
                     : new Tasks(new TreeSet<>(owned.active()), new TreeSet<>(owned.standby()), new TreeSet<>());
@@ -269,7 +269,7 @@ final class StreamsSimulation {
         /** An empty group would accept the topology, unlike in Kafka. */
         void joinWithOtherTopology() {
             if (epoch == 0 && !coordinators.group().isEmpty()) {
-                send(0, new Topology(random.nextInt(3), subtopologies.subList(0, 1)));
+                send(0, new GroupTopology(random.nextInt(3), subtopologies.subList(0, 1)));
                 restart();
             }
         }
@@ -284,7 +284,7 @@ final class StreamsSimulation {
             }
         }
 
-        private StreamsHeartbeatResponse send(int sentEpoch, @Nullable Topology topology) {
+        private StreamsHeartbeatResponse send(int sentEpoch, @Nullable GroupTopology topology) {
             boolean isJoining = sentEpoch == 0;
             boolean hasTasks = isJoining || !owned.equals(reported);
             // Kafka loses the offsets of a member that creates the group or replaces itself, and uses older ones after
@@ -308,7 +308,7 @@ final class StreamsSimulation {
                     isJoining && process > 0 ? new TreeMap<>(Map.of("zone", "z" + process % 2)) : null,
                     !hasOffsets
                             ? null
-                            : new TreeMap<>(Map.of(new TaskId("0", random.nextInt(3)), random.nextLong(100))),
+                            : new TreeMap<>(Map.of(new GroupTask("0", random.nextInt(3)), random.nextLong(100))),
                     null,
                     !hasStaticMembers && !members().isEmpty() && random.nextInt(200) == 0,
                     "client",

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -22,7 +22,7 @@ import java.util.List;
  * <p>Owned by the task's thread.
  */
 final class SubscriptionStore {
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Codec<?> foreignKeySerde;
     private final ByteSink bytes = new ByteSink(256);
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
@@ -38,7 +38,7 @@ public final class GraceBuffer implements Operator {
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final Operator join;
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final long graceMs;

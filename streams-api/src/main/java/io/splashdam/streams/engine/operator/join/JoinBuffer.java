@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JoinBuffer implements Operator {
     private final Output output;
-    private final WindowStore store;
+    private final RawWindowStore store;
     private final TaskProgress taskProgress;
     private final LateRecords late;
     private final long retentionMs;
@@ -44,7 +44,7 @@ public final class JoinBuffer implements Operator {
 
     private JoinBuffer(OperatorContext context, Side side, boolean isLateKept) {
         this.output = context.output();
-        this.store = new WindowStore(context.store(side.store()));
+        this.store = new RawWindowStore(context.store(side.store()));
         this.taskProgress = context.progress();
         this.late = LateRecords.of(context, isLateKept);
         this.retentionMs = context.store(side.store()).spec().shape().retentionMs();

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.SlotList;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -25,7 +25,7 @@ public final class SelfJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final Runnable countDropped;
-    private final WindowStore store;
+    private final RawWindowStore store;
     private final JoinWindows windows;
     private final StreamStreamJoin.Joiner joiner;
     private final Codec<?> keySerde;
@@ -39,7 +39,7 @@ public final class SelfJoin implements Operator {
         this.output = context.output();
         this.taskProgress = context.progress();
         this.countDropped = context.dropCounter();
-        this.store = new WindowStore(context.store(side.store()));
+        this.store = new RawWindowStore(context.store(side.store()));
         this.windows = windows;
         this.joiner = joiner;
         this.keySerde = context.keyCodec(side.store(), side.keySerde());
@@ -102,7 +102,7 @@ public final class SelfJoin implements Operator {
     }
 
     private @Nullable Object value(int index) {
-        KeyValueStore entries = store.entries();
+        RawStore entries = store.entries();
         int slot = found.slot(index);
         return entries.isPresent(slot)
                 ? valueSerde.deserialize(entries.arena(), entries.valueAt(slot), entries.valueLength(slot))

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.SlotList;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -32,7 +32,7 @@ public final class StreamStreamJoin implements Operator {
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
     private final SideConfig plan;
-    private final WindowStore others;
+    private final RawWindowStore others;
     private final @Nullable WaitingRecords waiting;
     private final JoinTime time;
     private final Codec<?> keySerde;
@@ -89,7 +89,7 @@ public final class StreamStreamJoin implements Operator {
         this.name = context.name();
         this.operatorFailureHandler = context.failureHandler();
         this.plan = plan;
-        this.others = new WindowStore(context.store(plan.other().store()));
+        this.others = new RawWindowStore(context.store(plan.other().store()));
         this.waiting = plan.waiting() == null ? null : new WaitingRecords(context.store(plan.waiting()));
         this.time = plan.waiting() == null ? new JoinTime() : context.shared(plan.waiting(), JoinTime::new);
         this.keySerde = context.keyCodec(plan.mine().store(), plan.mine().keySerde());
@@ -169,7 +169,7 @@ public final class StreamStreamJoin implements Operator {
                 Math.max(0L, timestampMs - beforeMs),
                 Math.max(0L, timestampMs + afterMs),
                 found);
-        KeyValueStore entries = others.entries();
+        RawStore entries = others.entries();
         entries.load();
         boolean hasMatched = false;
         for (int i = 0; i < found.count(); i++) {

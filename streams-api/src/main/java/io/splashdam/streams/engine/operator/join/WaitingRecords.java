@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,14 +23,14 @@ final class WaitingRecords {
     private static final int KEY_AT = Long.BYTES + 1;
     private static final byte VARIABLE_SIZES = 1;
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final ByteSink sink = new ByteSink(256);
 
-    WaitingRecords(KeyValueStore store) {
+    WaitingRecords(RawStore store) {
         this.store = store;
     }
 
-    KeyValueStore store() {
+    RawStore store() {
         return store;
     }
 

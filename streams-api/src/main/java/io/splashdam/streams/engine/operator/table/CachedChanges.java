@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class CachedChanges {
     private static final int FIRST_WRITES = 64;
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final TaskThread thread;
     private final Map<Integer, List<Header>> headers = new HashMap<>();
     private final Map<Integer, Long> deletedAtMs = new HashMap<>();
@@ -49,13 +49,13 @@ public final class CachedChanges {
         void accept(int slot, @Nullable Origin origin, List<Header> headers);
     }
 
-    private CachedChanges(KeyValueStore store, TaskThread thread) {
+    private CachedChanges(RawStore store, TaskThread thread) {
         this.store = store;
         this.thread = thread;
     }
 
     /** Returns the instance that all operators share that write a store. */
-    public static CachedChanges of(OperatorContext context, KeyValueStore store) {
+    public static CachedChanges of(OperatorContext context, RawStore store) {
         return context.shared("changes of " + store.name(), () -> new CachedChanges(store, context.thread()));
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
@@ -56,7 +56,7 @@ public final class Count implements Operator {
     }
 
     /** Returns the counter of a loaded slot, or 0 if it has none. It follows the timestamp and any headers. */
-    public static long count(KeyValueStore store, int slot) {
+    public static long count(RawStore store, int slot) {
         int length = store.valueLength(slot);
         return length < 0 ? 0 : TableState.readLong(store.arena(), store.valueAt(slot) + length - Long.BYTES);
     }

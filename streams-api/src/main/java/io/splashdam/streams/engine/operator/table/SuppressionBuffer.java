@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread. The operator shares it with those that read its table.
  */
 final class SuppressionBuffer {
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final TreeMap<BufferKey, BufferedChange> byTime = new TreeMap<>();

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -43,7 +43,7 @@ public final class TableState {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private final KeyValueStore store;
+    private final RawStore store;
 
     /** Null if rows are kept until they are deleted. */
     private final @Nullable StoreExpiry expiry;
@@ -81,7 +81,7 @@ public final class TableState {
         }
     }
 
-    private static @Nullable StoreExpiry expiry(OperatorContext context, KeyValueStore store) {
+    private static @Nullable StoreExpiry expiry(OperatorContext context, RawStore store) {
         Expiry expiry = store.expiry();
         if (expiry == null) {
             return null;
@@ -94,7 +94,7 @@ public final class TableState {
         return (long) LONG.get(bytes, at);
     }
 
-    KeyValueStore store() {
+    RawStore store() {
         return store;
     }
 
@@ -267,7 +267,7 @@ public final class TableState {
      * Forwards a reusable row with the value of a slot, and the value that it had at the last commit if that is needed.
      */
     public static void forwardCached(
-            Row row, KeyValueStore store, int slot, Codec<?> codec, boolean isOldValueSent, Output output) {
+            Row row, RawStore store, int slot, Codec<?> codec, boolean isOldValueSent, Output output) {
         int prefixBytes = store.spec().layout().prefixBytes();
         row.value()
                 .wrap(store.arena(), store.valueAt(slot) + prefixBytes, store.valueLength(slot) - prefixBytes, codec);

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.Expiry;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -51,7 +51,7 @@ public interface TableView {
         public static final Found NOTHING = new Found(Field.NULL, TaskProgress.NONE);
 
         /** Returns the value of a loaded slot, which begins with its timestamp. */
-        static Found in(KeyValueStore store, int slot, Codec<?> codec) {
+        static Found in(RawStore store, int slot, Codec<?> codec) {
             return store.isPresent(slot)
                     ? in(store.arena(), store.valueAt(slot), store.valueLength(slot), codec)
                     : NOTHING;
@@ -95,7 +95,7 @@ public interface TableView {
 
             @Override
             public Lookup open(OperatorContext context) {
-                KeyValueStore opened = context.store(store.name());
+                RawStore opened = context.store(store.name());
                 Codec<?> keySerde = context.keyCodec(store.name(), store.keySerde());
                 Codec<?> valueSerde = context.valueCodec(store.name(), store.valueSerde());
                 return opened.spec().shape().kind() == StoreShape.Kind.VERSIONED
@@ -134,7 +134,7 @@ public interface TableView {
 
             @Override
             public Lookup open(OperatorContext context) {
-                KeyValueStore opened = context.store(store.name());
+                RawStore opened = context.store(store.name());
                 Codec<?> keys = context.keyCodec(store.name(), store.keySerde());
                 return new WindowedLookup(
                         opened,
@@ -168,13 +168,13 @@ public interface TableView {
 
     /** Reads a store whose values begin with their timestamp. */
     final class StoreLookup implements Lookup {
-        private final KeyValueStore store;
+        private final RawStore store;
         private final Codec<?> keySerde;
         private final Codec<?> valueSerde;
         private final CachedChanges cached;
         private final ByteSink buffer = new ByteSink(64);
 
-        StoreLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde, CachedChanges cached) {
+        StoreLookup(RawStore store, Codec<?> keySerde, Codec<?> valueSerde, CachedChanges cached) {
             this.store = store;
             this.cached = cached;
             this.keySerde = keySerde;

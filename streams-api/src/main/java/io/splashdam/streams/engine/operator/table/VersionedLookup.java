@@ -1,20 +1,20 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.serde.Codec;
 
 /** Reads a versioned table. Owned by the task's thread. */
 final class VersionedLookup implements TableView.Lookup {
-    private final KeyValueStore store;
+    private final RawStore store;
     private final VersionedStore versions;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final ByteSink buffer = new ByteSink(64);
 
-    VersionedLookup(KeyValueStore store, Codec<?> keySerde, Codec<?> valueSerde) {
+    VersionedLookup(RawStore store, Codec<?> keySerde, Codec<?> valueSerde) {
         this.store = store;
         this.versions = new VersionedStore(store);
         this.keySerde = keySerde;

@@ -1,21 +1,21 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.serde.Codec;
 
 /** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
 final class WindowedLookup implements TableView.Lookup {
-    private final KeyValueStore store;
+    private final RawStore store;
     private final StoreShape shape;
     private final Codec<?> windowedSerde;
     private final Codec<?> valueSerde;
     private final ByteSink windowed = new ByteSink(64);
     private final ByteSink stored = new ByteSink(64);
 
-    WindowedLookup(KeyValueStore store, Codec<?> windowedSerde, Codec<?> valueSerde) {
+    WindowedLookup(RawStore store, Codec<?> windowedSerde, Codec<?> valueSerde) {
         this.store = store;
         this.shape = store.spec().shape();
         this.windowedSerde = windowedSerde;

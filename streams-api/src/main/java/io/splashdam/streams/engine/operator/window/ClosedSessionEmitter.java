@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.SessionCursor;
-import io.splashdam.state.SessionStore;
+import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.StoreType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,12 +23,12 @@ final class ClosedSessionEmitter extends ClosedEmitter {
             .thenComparingLong(ClosedSession::startMs)
             .thenComparing(ClosedSession::key, Arrays::compareUnsigned);
 
-    private final SessionStore store;
+    private final RawSessionStore store;
     private final WindowedTable table;
 
     private record ClosedSession(byte[] key, long startMs, long endMs, byte[] stored, byte[] value) {}
 
-    ClosedSessionEmitter(SessionStore store, WindowedTable table) {
+    ClosedSessionEmitter(RawSessionStore store, WindowedTable table) {
         super(table.emittedTime(store::storedTimeMs, store::storedTimeMs));
         this.store = store;
         this.table = table;

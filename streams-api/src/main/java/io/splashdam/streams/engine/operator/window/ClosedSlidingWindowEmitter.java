@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.WindowCursor;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.TableState;
 import java.util.ArrayList;
@@ -19,13 +19,13 @@ final class ClosedSlidingWindowEmitter extends ClosedEmitter {
     private static final Comparator<ClosedWindow> ORDER =
             Comparator.comparingLong(ClosedWindow::startMs).thenComparing(ClosedWindow::key, Arrays::compareUnsigned);
 
-    private final WindowStore store;
+    private final RawWindowStore store;
     private final WindowedTable table;
     private final long differenceMs;
 
     private record ClosedWindow(byte[] key, long startMs, byte[] stored, byte[] value) {}
 
-    ClosedSlidingWindowEmitter(WindowStore store, WindowedTable table, long differenceMs) {
+    ClosedSlidingWindowEmitter(RawWindowStore store, WindowedTable table, long differenceMs) {
         super(table.emittedTime(store::storedTimeMs, store::storedTimeMs));
         this.store = store;
         this.table = table;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.WindowCursor;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 final class ClosedWindowEmitter extends ClosedEmitter {
-    private final WindowStore store;
+    private final RawWindowStore store;
     private final WindowedTable table;
     private final TimeWindows windows;
 
-    ClosedWindowEmitter(WindowStore store, WindowedTable table, TimeWindows windows) {
+    ClosedWindowEmitter(RawWindowStore store, WindowedTable table, TimeWindows windows) {
         super(table.emittedTime(store::storedTimeMs, store::storedTimeMs));
         this.store = store;
         this.table = table;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.SessionStore;
+import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.SlotList;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionAggregate implements Operator {
     private final WindowedTable table;
-    private final SessionStore store;
+    private final RawSessionStore store;
     private final long gapMs;
     private final long graceMs;
     private final Folds folds;
@@ -68,7 +68,7 @@ public final class SessionAggregate implements Operator {
         Codec<?> keys = context.keyCodec(spec.name(), spec.keySerde());
         Codec<?> valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
         this.table = new WindowedTable(context, spec, keys, Codecs.sessionWindowed(keys), valueSerde, changes);
-        this.store = new SessionStore(table.store());
+        this.store = new RawSessionStore(table.store());
         this.gapMs = windows.inactivityGap();
         store.keepIndex(gapMs);
         this.graceMs = windows.gracePeriodMs();

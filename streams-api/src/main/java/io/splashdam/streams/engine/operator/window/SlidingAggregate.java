@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.SlotList;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SlidingAggregate implements Operator {
     private final WindowedTable table;
-    private final WindowStore store;
+    private final RawWindowStore store;
     private final TaskProgress taskProgress;
     private final Runnable countDropped;
     private final LateRecords late;
@@ -67,7 +67,7 @@ public final class SlidingAggregate implements Operator {
         Codec<?> valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
         this.table = new WindowedTable(
                 context, spec, keys, Codecs.timeWindowed(keys, windows.timeDifferenceMs()), valueSerde, changes);
-        this.store = new WindowStore(table.store());
+        this.store = new RawWindowStore(table.store());
         this.taskProgress = context.progress();
         this.countDropped = context.dropCounter();
         this.late = LateRecords.of(context, changes.isLateForwarded());
@@ -136,7 +136,7 @@ public final class SlidingAggregate implements Operator {
         found.clear();
         slots.clear();
         store.find(keyBytes, 0, keyBytes.length, fromMs, timestampMs + 1, slots);
-        KeyValueStore entries = table.store();
+        RawStore entries = table.store();
         entries.load();
         for (int i = 0; i < slots.count(); i++) {
             int slot = slots.slot(i);

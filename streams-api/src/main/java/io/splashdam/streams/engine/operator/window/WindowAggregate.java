@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.KeyValueStore;
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -58,7 +58,7 @@ public final class WindowAggregate implements Operator {
         Codec<?> values = context.valueCodec(store.name(), store.valueSerde());
         this.table =
                 new WindowedTable(context, store, keys, Codecs.timeWindowed(keys, windows.size()), values, changes);
-        WindowStore windowed = new WindowStore(table.store());
+        RawWindowStore windowed = new RawWindowStore(table.store());
         this.taskProgress = context.progress();
         this.countDropped = context.dropCounter();
         this.slots = new WindowSlots(
@@ -128,7 +128,7 @@ public final class WindowAggregate implements Operator {
     }
 
     private void update(Row in, int slot, @Nullable Window own) {
-        KeyValueStore store = table.store();
+        RawStore store = table.store();
         long timestampMs = in.timestampMs();
         if (store.isPresent(slot)) {
             timestampMs = Math.max(timestampMs, TableState.readLong(store.arena(), store.valueAt(slot)));

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.WindowStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * time is the highest timestamp that this operator has received, or its watermark.
  */
 final class WindowSlots {
-    private final WindowStore store;
+    private final RawWindowStore store;
     private final WindowedTable table;
     private final long sizeMs;
     private final long graceMs;
@@ -46,7 +46,7 @@ final class WindowSlots {
     private int count;
 
     WindowSlots(
-            Windows<?> windows, WindowStore store, WindowedTable table, TaskProgress taskProgress, LateRecords late) {
+            Windows<?> windows, RawWindowStore store, WindowedTable table, TaskProgress taskProgress, LateRecords late) {
         this.taskProgress = taskProgress;
         this.store = store;
         this.table = table;

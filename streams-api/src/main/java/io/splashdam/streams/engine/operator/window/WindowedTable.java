@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.KeyValueStore;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 final class WindowedTable {
-    private final KeyValueStore store;
+    private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> windowedSerde;
     private final Codec<?> valueSerde;
@@ -99,7 +99,7 @@ final class WindowedTable {
         }
     }
 
-    KeyValueStore store() {
+    RawStore store() {
         return store;
     }
 

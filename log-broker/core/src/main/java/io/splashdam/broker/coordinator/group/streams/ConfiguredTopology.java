@@ -6,8 +6,8 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.coordinator.group.consumer.GroupError;
 import io.splashdam.broker.coordinator.group.consumer.GroupTopics;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus.Code;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param error why the topology cannot run at all; null if it can
  */
 record ConfiguredTopology(
-        Topology topology,
+        GroupTopology topology,
         long metadataHash,
         SortedMap<String, Integer> taskCounts,
         List<InternalTopic> missingTopics,
@@ -47,7 +47,7 @@ record ConfiguredTopology(
         return status == null && error == null;
     }
 
-    static ConfiguredTopology of(Topology topology, ClusterImage image) {
+    static ConfiguredTopology of(GroupTopology topology, ClusterImage image) {
         long hash = GroupTopics.metadataHash(topology.requiredTopics(), image);
         ConfiguredTopology given =
                 new ConfiguredTopology(topology, hash, Collections.emptySortedMap(), List.of(), null, null);
@@ -115,7 +115,7 @@ record ConfiguredTopology(
                     each.copartitionGroups()));
         }
         return new ConfiguredTopology(
-                new Topology(topology.epoch(), configured), metadataHash, tasks, List.of(), null, null);
+                new GroupTopology(topology.epoch(), configured), metadataHash, tasks, List.of(), null, null);
     }
 
     private ConfiguredTopology notReady(Code code, String detail, List<InternalTopic> missing) {
@@ -140,8 +140,8 @@ record ConfiguredTopology(
         if (owned == null || !isReady()) {
             return error;
         }
-        for (SortedSet<TaskId> role : owned.roles()) {
-            for (TaskId task : role) {
+        for (SortedSet<GroupTask> role : owned.roles()) {
+            for (GroupTask task : role) {
                 Integer count = taskCounts.get(task.subtopologyId());
                 if (count == null) {
                     return StreamsRequestCheck.invalid(
@@ -157,12 +157,12 @@ record ConfiguredTopology(
     }
 
     /** Returns the tasks of the selected subtopologies; none unless the topology is ready. */
-    SortedSet<TaskId> tasks(Predicate<Subtopology> isSelected) {
-        SortedSet<TaskId> tasks = new TreeSet<>();
+    SortedSet<GroupTask> tasks(Predicate<Subtopology> isSelected) {
+        SortedSet<GroupTask> tasks = new TreeSet<>();
         for (Subtopology subtopology : topology.subtopologies()) {
             int count = isSelected.test(subtopology) ? taskCounts.getOrDefault(subtopology.id(), 0) : 0;
             for (int partition = 0; partition < count; partition++) {
-                tasks.add(new TaskId(subtopology.id(), partition));
+                tasks.add(new GroupTask(subtopology.id(), partition));
             }
         }
         return tasks;

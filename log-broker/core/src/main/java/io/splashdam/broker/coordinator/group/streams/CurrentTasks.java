@@ -21,7 +21,7 @@ public record CurrentTasks(
         MemberState state,
         Tasks assigned,
         Tasks revoking,
-        Map<TaskId, Integer> activeSince) {
+        Map<GroupTask, Integer> activeSince) {
     /** The assignment of a new member. */
     static final CurrentTasks JOINING = new CurrentTasks(0, 0, MemberState.STABLE, Tasks.NONE, Tasks.NONE, Map.of());
 
@@ -31,7 +31,7 @@ public record CurrentTasks(
 
     /** Returns the assignment of a static member that has left for a restart. It keeps its tasks. */
     CurrentTasks away() {
-        Map<TaskId, Integer> since = new HashMap<>();
+        Map<GroupTask, Integer> since = new HashMap<>();
         assigned.active().forEach(task -> since.put(task, 0));
         return new CurrentTasks(
                 CurrentAssignment.LEAVE_GROUP_STATIC_MEMBER_EPOCH, previousEpoch, state, assigned, Tasks.NONE, since);

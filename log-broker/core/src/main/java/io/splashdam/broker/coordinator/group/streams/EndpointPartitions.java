@@ -2,7 +2,7 @@ package io.splashdam.broker.coordinator.group.streams;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -25,14 +25,14 @@ public record EndpointPartitions(
         UserEndpoint endpoint, SortedMap<String, List<Integer>> active, SortedMap<String, List<Integer>> standby) {
 
     /** Returns one element for each member that has an endpoint. */
-    static List<EndpointPartitions> of(StreamsGroup group, Topology topology, ClusterImage image) {
+    static List<EndpointPartitions> of(StreamsGroup group, GroupTopology topology, ClusterImage image) {
         Map<String, Subtopology> subtopologies = topology.byId();
         List<EndpointPartitions> all = new ArrayList<>();
         for (StreamsMember member : group.members()) {
             UserEndpoint endpoint = member.metadata().endpoint();
             if (endpoint != null) {
                 Tasks tasks = member.current().assigned();
-                SortedSet<TaskId> copies = new TreeSet<>(tasks.standby());
+                SortedSet<GroupTask> copies = new TreeSet<>(tasks.standby());
                 copies.addAll(tasks.warmup());
                 all.add(new EndpointPartitions(
                         endpoint,
@@ -44,10 +44,10 @@ public record EndpointPartitions(
     }
 
     private static SortedMap<String, List<Integer>> partitions(
-            SortedSet<TaskId> tasks, Map<String, Subtopology> subtopologies, ClusterImage image) {
+            SortedSet<GroupTask> tasks, Map<String, Subtopology> subtopologies, ClusterImage image) {
         // A topology may name a topic many times, which must not multiply the size of the result.
         Map<String, BitSet> byTopic = new HashMap<>();
-        TaskId.bySubtopology(tasks).forEach((id, numbers) -> {
+        GroupTask.bySubtopology(tasks).forEach((id, numbers) -> {
             Subtopology subtopology = subtopologies.get(id);
             for (String name : subtopology == null ? Set.<String>of() : new HashSet<>(subtopology.inputTopics())) {
                 TopicImage topic = image.topic(name);

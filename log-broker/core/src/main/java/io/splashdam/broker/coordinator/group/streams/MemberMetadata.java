@@ -31,7 +31,7 @@ public record MemberMetadata(
 
     /** Returns the metadata after a heartbeat, which omits the fields that have not changed. */
     MemberMetadata updatedBy(StreamsHeartbeatRequest request) {
-        Topology topology = request.topology();
+        GroupTopology topology = request.topology();
         return new MemberMetadata(
                 request.instanceId() == null ? instanceId : request.instanceId(),
                 request.rackId() == null ? rackId : request.rackId(),
@@ -55,6 +55,6 @@ public record MemberMetadata(
     long sizeBytes() {
         long bytes = GroupMemory.MEMBER_BYTES + clientId.length() + clientHost.length() + processId.length();
         bytes += (instanceId == null ? 0 : instanceId.length()) + (rackId == null ? 0 : rackId.length());
-        return bytes + (endpoint == null ? 0 : endpoint.host().length()) + Topology.sizeBytes(clientTags);
+        return bytes + (endpoint == null ? 0 : endpoint.host().length()) + GroupTopology.sizeBytes(clientTags);
     }
 }

@@ -2,9 +2,9 @@ package io.splashdam.broker.coordinator.group.streams;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.group.streams.Topology.CopartitionGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ final class PartitionCounts {
     private final Set<String> fixed = new HashSet<>();
     private final Set<String> repartitionTopics = new HashSet<>();
 
-    PartitionCounts(Topology topology, ClusterImage image) {
+    PartitionCounts(GroupTopology topology, ClusterImage image) {
         this.subtopologies = topology.byId().values();
         this.image = image;
         for (Subtopology subtopology : subtopologies) {

@@ -28,17 +28,17 @@ public final class StickyTaskAssignor {
     public static final String NAME = "sticky";
 
     /** A member that has to give up tasks keeps some of each subtopology in this order. */
-    private static final Comparator<TaskId> BY_PARTITION =
-            Comparator.comparingInt(TaskId::partition).thenComparing(TaskId::subtopologyId);
+    private static final Comparator<GroupTask> BY_PARTITION =
+            Comparator.comparingInt(GroupTask::partition).thenComparing(GroupTask::subtopologyId);
 
     private static final Comparator<Worker> BY_LOAD = Comparator.<Worker>comparingInt(worker -> worker.load)
             .thenComparingDouble(worker -> worker.instance.load());
 
     private final List<Worker> workers = new ArrayList<>();
     private final Map<String, Instance> instances = new HashMap<>();
-    private final Map<TaskId, Worker> owners = new HashMap<>();
-    private final Map<TaskId, List<Copy>> copies = new HashMap<>();
-    private final Map<TaskId, List<Instance>> placed = new HashMap<>();
+    private final Map<GroupTask, Worker> owners = new HashMap<>();
+    private final Map<GroupTask, List<Copy>> copies = new HashMap<>();
+    private final Map<GroupTask, List<Instance>> placed = new HashMap<>();
     private final int activeShare;
     private final int remainder;
     private int remainderLeft;
@@ -54,7 +54,7 @@ public final class StickyTaskAssignor {
             String processId,
             Map<String, String> clientTags,
             Tasks current,
-            Map<TaskId, Long> offsets) {}
+            Map<GroupTask, Long> offsets) {}
 
     /** A process of the application. */
     private static final class Instance {
@@ -99,11 +99,11 @@ public final class StickyTaskAssignor {
         worker.instance.workers.add(worker);
         workers.add(worker);
         member.current().active().forEach(task -> owners.put(task, worker));
-        Set<TaskId> open = new HashSet<>();
+        Set<GroupTask> open = new HashSet<>();
         member.current().roles().forEach(open::addAll);
-        Set<TaskId> known = new HashSet<>(open);
+        Set<GroupTask> known = new HashSet<>(open);
         known.addAll(member.offsets().keySet());
-        for (TaskId task : known) {
+        for (GroupTask task : known) {
             Copy copy = new Copy(worker, open.contains(task), member.offsets().getOrDefault(task, 0L));
             copies.computeIfAbsent(task, id -> new ArrayList<>()).add(copy);
         }
@@ -118,8 +118,8 @@ public final class StickyTaskAssignor {
      */
     public static Map<String, Tasks> assign(
             List<MemberSpec> members,
-            SortedSet<TaskId> tasks,
-            SortedSet<TaskId> statefulTasks,
+            SortedSet<GroupTask> tasks,
+            SortedSet<GroupTask> statefulTasks,
             int standbyReplicas,
             List<String> rackAwareTags) {
         StickyTaskAssignor assignor = new StickyTaskAssignor(members, tasks.size());
@@ -133,8 +133,8 @@ public final class StickyTaskAssignor {
 
     // ---- active tasks
 
-    private void assignActive(SortedSet<TaskId> tasks) {
-        List<TaskId> open = tasks.stream().sorted(BY_PARTITION).toList();
+    private void assignActive(SortedSet<GroupTask> tasks) {
+        List<GroupTask> open = tasks.stream().sorted(BY_PARTITION).toList();
         open = activate(
                 open,
                 task -> Stream.ofNullable(owners.get(task))
@@ -150,15 +150,15 @@ public final class StickyTaskAssignor {
     }
 
     /** Gives each task to the chosen member. Returns the tasks for which none was chosen. */
-    private List<TaskId> activate(List<TaskId> tasks, Function<TaskId, Optional<Worker>> choice) {
-        List<TaskId> open = new ArrayList<>();
-        for (TaskId task : tasks) {
+    private List<GroupTask> activate(List<GroupTask> tasks, Function<GroupTask, Optional<Worker>> choice) {
+        List<GroupTask> open = new ArrayList<>();
+        for (GroupTask task : tasks) {
             choice.apply(task).ifPresentOrElse(worker -> activate(task, worker), () -> open.add(task));
         }
         return open;
     }
 
-    private void activate(TaskId task, Worker worker) {
+    private void activate(GroupTask task, Worker worker) {
         if (worker.load == activeShare) {
             remainderLeft--;
             worker.instance.remainderTaken++;
@@ -175,7 +175,7 @@ public final class StickyTaskAssignor {
     }
 
     /** Returns the members that have state of a task, followed by the other members of their processes. */
-    private Stream<Worker> nearState(TaskId task) {
+    private Stream<Worker> nearState(GroupTask task) {
         List<Copy> found = copies.getOrDefault(task, List.of());
         return Stream.concat(
                 found.stream().map(Copy::worker),
@@ -183,7 +183,7 @@ public final class StickyTaskAssignor {
                         .flatMap(copy -> copy.worker().instance.workers.stream().sorted(BY_LOAD)));
     }
 
-    private void place(TaskId task, Worker worker, SortedSet<TaskId> role) {
+    private void place(GroupTask task, Worker worker, SortedSet<GroupTask> role) {
         role.add(task);
         worker.load++;
         worker.instance.tasks++;
@@ -192,11 +192,11 @@ public final class StickyTaskAssignor {
 
     // ---- standby tasks
 
-    private void assignStandby(SortedSet<TaskId> tasks, int replicas, List<String> tags) {
+    private void assignStandby(SortedSet<GroupTask> tasks, int replicas, List<String> tags) {
         long total = placed.size() + (long) tasks.size() * replicas;
         long share = (total + workers.size() - 1) / workers.size();
-        List<TaskId> open = new ArrayList<>();
-        for (TaskId task : tasks) {
+        List<GroupTask> open = new ArrayList<>();
+        for (GroupTask task : tasks) {
             for (int replica = 0; replica < replicas; replica++) {
                 nearState(task)
                         .filter(worker -> worker.load < share)
@@ -205,7 +205,7 @@ public final class StickyTaskAssignor {
                         .ifPresentOrElse(worker -> place(task, worker, worker.target.standby()), () -> open.add(task));
             }
         }
-        for (TaskId task : open) {
+        for (GroupTask task : open) {
             Worker worker =
                     workers.stream().filter(candidates(task, tags)).min(BY_LOAD).orElseThrow();
             place(task, worker, worker.target.standby());
@@ -213,7 +213,7 @@ public final class StickyTaskAssignor {
     }
 
     /** Selects the members of those processes without the task that differ most in their tags from the processes with it. */
-    private Predicate<Worker> candidates(TaskId task, List<String> tags) {
+    private Predicate<Worker> candidates(GroupTask task, List<String> tags) {
         List<Instance> used = placed.getOrDefault(task, List.of());
         if (tags.isEmpty()) {
             return worker -> !used.contains(worker.instance);

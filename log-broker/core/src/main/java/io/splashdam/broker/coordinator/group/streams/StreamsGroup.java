@@ -2,7 +2,7 @@ package io.splashdam.broker.coordinator.group.streams;
 
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class StreamsGroup implements EpochGroup {
     private final Map<String, String> memberIdsByInstance = new HashMap<>();
     private final SortedMap<String, Tasks> targets = new TreeMap<>();
     private GroupMetadata metadata = GroupMetadata.FIRST;
-    private @Nullable Topology topology;
+    private @Nullable GroupTopology topology;
     private Map<String, String> subtopologyIdsByInput = Map.of();
     private int assignmentEpoch = FIRST_EPOCH;
     private long assignmentTimestampMs;
@@ -73,7 +73,7 @@ public final class StreamsGroup implements EpochGroup {
     }
 
     /** Returns the topology, which the first member has sent. */
-    public @Nullable Topology topology() {
+    public @Nullable GroupTopology topology() {
         return topology;
     }
 
@@ -128,7 +128,7 @@ public final class StreamsGroup implements EpochGroup {
         String subtopologyId = subtopologyIdsByInput.get(topic);
         return member == null || subtopologyId == null
                 ? null
-                : member.current().activeSince().get(new TaskId(subtopologyId, partition));
+                : member.current().activeSince().get(new GroupTask(subtopologyId, partition));
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class StreamsGroup implements EpochGroup {
         metadata = changed;
     }
 
-    void setTopology(@Nullable Topology changed) {
+    void setTopology(@Nullable GroupTopology changed) {
         bytes += (changed == null ? 0 : changed.sizeBytes()) - (topology == null ? 0 : topology.sizeBytes());
         topology = changed;
         Map<String, String> ids = new HashMap<>();

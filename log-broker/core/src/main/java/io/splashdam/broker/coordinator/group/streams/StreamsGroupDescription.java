@@ -19,7 +19,7 @@ public record StreamsGroupDescription(
         StreamsGroupState state,
         int epoch,
         int assignmentEpoch,
-        @Nullable Topology topology,
+        @Nullable GroupTopology topology,
         List<DescribedMember> members) {
 
     /** Describes a member with its target assignment, and the offsets that it has reported to this coordinator. */
@@ -41,7 +41,7 @@ public record StreamsGroupDescription(
             TaskOffsets offsets = state == null ? TaskOffsets.NONE : state.offsets(member.memberId());
             members.add(new DescribedMember(member, group.target(member.memberId()), offsets));
         }
-        Topology topology = group.topology();
+        GroupTopology topology = group.topology();
         if (topology != null) {
             topology = (state == null ? ConfiguredTopology.of(topology, image) : state.configured(topology, image))
                     .topology();

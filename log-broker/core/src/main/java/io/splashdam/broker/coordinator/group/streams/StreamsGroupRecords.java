@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *  20 | group            StreamsGroupTargetAssignmentMetadata epoch, tag 0: time of the assignment (since 4.3)
  *  21 | group | member   StreamsGroupTargetAssignmentMember   {@link Tasks}
  *  22 | group | member   StreamsGroupCurrentMemberAssignment  {@link CurrentTasks}
- *  23 | group            StreamsGroupTopology                 {@link Topology}
+ *  23 | group            StreamsGroupTopology                 {@link GroupTopology}
  * </pre>
  */
 public final class StreamsGroupRecords {
@@ -70,7 +70,7 @@ public final class StreamsGroupRecords {
         return record(CURRENT, groupId, memberId, TasksFormat.write(value(), current));
     }
 
-    static CoordinatorRecord topology(String groupId, Topology topology) {
+    static CoordinatorRecord topology(String groupId, GroupTopology topology) {
         return record(TOPOLOGY, groupId, null, TopologyFormat.write(value(), topology));
     }
 

@@ -35,7 +35,7 @@ public final class StreamsHeartbeat {
     private final @Nullable StreamsMember replaced;
     private final StreamsMember before;
     private final MemberMetadata metadata;
-    private final Topology topology;
+    private final GroupTopology topology;
     private final List<StreamsStatus> statuses = new ArrayList<>();
     private @Nullable String rebalanceReason;
 
@@ -63,8 +63,8 @@ public final class StreamsHeartbeat {
     }
 
     /** Unlike in Kafka 4.4, the first member of an empty group may bring another topology, so offsets need not be deleted. */
-    private static Topology chooseTopology(StreamsGroup group, @Nullable Topology offered) {
-        Topology stored = group.topology();
+    private static GroupTopology chooseTopology(StreamsGroup group, @Nullable GroupTopology offered) {
+        GroupTopology stored = group.topology();
         if (stored == null) {
             return Objects.requireNonNull(offered, "Expected a topology, but the group and the request have none");
         }
@@ -73,7 +73,7 @@ public final class StreamsHeartbeat {
 
     /** Appends the changes to the draft. Returns null if the request is valid. */
     public @Nullable GroupError evaluate() {
-        Topology offered = request.topology();
+        GroupTopology offered = request.topology();
         if (offered != null && offered.epoch() >= topology.epoch() && !offered.isSameAs(topology)) {
             return StreamsRequestCheck.invalid(
                     "The topology differs from that of the running group. Stop all instances before you start the changed application.");

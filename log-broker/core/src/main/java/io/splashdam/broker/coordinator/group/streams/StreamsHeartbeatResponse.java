@@ -2,7 +2,7 @@ package io.splashdam.broker.coordinator.group.streams;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.group.consumer.GroupError;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.RecordString;
 import io.splashdam.broker.coordinator.group.consumer.CurrentAssignment;
 import io.splashdam.broker.coordinator.group.consumer.GroupError;
-import io.splashdam.broker.coordinator.group.streams.Topology.CopartitionGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ public final class StreamsRequestCheck {
 
     /** Returns null if the request is valid. */
     public static @Nullable GroupError check(StreamsHeartbeatRequest request) {
-        Topology topology = request.topology();
+        GroupTopology topology = request.topology();
         if (topology != null
                 && topology.subtopologies().stream()
                         .anyMatch(each -> !each.sourceRegexes().isEmpty())) {
@@ -125,7 +125,7 @@ public final class StreamsRequestCheck {
                 : "The member sent a topology after it had joined. Send it only with member epoch 0.";
     }
 
-    private static @Nullable String flawOf(Topology topology) {
+    private static @Nullable String flawOf(GroupTopology topology) {
         if (topology.subtopologies().size() > MAX_SUBTOPOLOGIES) {
             return "A topology can have at most " + MAX_SUBTOPOLOGIES + " subtopologies.";
         }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
  * @param offsets the sum of the changelog offsets of each task
  * @param endOffsets the sum of the end offsets of these changelogs
  */
-public record TaskOffsets(SortedMap<TaskId, Long> offsets, SortedMap<TaskId, Long> endOffsets) {
+public record TaskOffsets(SortedMap<GroupTask, Long> offsets, SortedMap<GroupTask, Long> endOffsets) {
     static final TaskOffsets NONE = new TaskOffsets(Collections.emptySortedMap(), Collections.emptySortedMap());
 
     /** Returns the offsets after a heartbeat, which omits those that have not changed. */
@@ -23,6 +23,6 @@ public record TaskOffsets(SortedMap<TaskId, Long> offsets, SortedMap<TaskId, Lon
     }
 
     long sizeBytes() {
-        return TaskId.sizeBytes(offsets.keySet()) + TaskId.sizeBytes(endOffsets.keySet());
+        return GroupTask.sizeBytes(offsets.keySet()) + GroupTask.sizeBytes(endOffsets.keySet());
     }
 }

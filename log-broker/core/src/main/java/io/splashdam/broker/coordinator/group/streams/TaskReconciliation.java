@@ -22,8 +22,8 @@ final class TaskReconciliation {
     private final Tasks target;
     private final int targetEpoch;
     private final @Nullable Tasks owned;
-    private final Set<TaskId> activeElsewhere = new HashSet<>();
-    private final Set<TaskId> openInProcess = new HashSet<>();
+    private final Set<GroupTask> activeElsewhere = new HashSet<>();
+    private final Set<GroupTask> openInProcess = new HashSet<>();
 
     private final Tasks kept = Tasks.mutable();
     private final Tasks revoking = Tasks.mutable();
@@ -90,10 +90,10 @@ final class TaskReconciliation {
     }
 
     private void compareActiveTasks() {
-        for (TaskId task : current.assigned().active()) {
+        for (GroupTask task : current.assigned().active()) {
             (target.active().contains(task) ? kept : revoking).active().add(task);
         }
-        for (TaskId task : target.active()) {
+        for (GroupTask task : target.active()) {
             if (kept.active().contains(task)) {
                 continue;
             }
@@ -105,16 +105,16 @@ final class TaskReconciliation {
         }
     }
 
-    private void compareCopies(Function<Tasks, SortedSet<TaskId>> role) {
+    private void compareCopies(Function<Tasks, SortedSet<GroupTask>> role) {
         Tasks assigned = current.assigned();
-        for (TaskId task : role.apply(assigned)) {
+        for (GroupTask task : role.apply(assigned)) {
             if (role.apply(target).contains(task) || target.active().contains(task)) {
                 role.apply(kept).add(task);
             } else if (!target.hasCopy(task) || openInProcess.contains(task)) {
                 role.apply(revoking).add(task);
             }
         }
-        for (TaskId task : role.apply(target)) {
+        for (GroupTask task : role.apply(target)) {
             if (role.apply(assigned).contains(task)) {
                 continue;
             }
@@ -128,9 +128,9 @@ final class TaskReconciliation {
     }
 
     private CurrentTasks result(int epoch, MemberState state, Tasks toRevoke) {
-        Map<TaskId, Integer> since = new HashMap<>();
+        Map<GroupTask, Integer> since = new HashMap<>();
         for (Tasks tasks : List.of(kept, toRevoke)) {
-            for (TaskId task : tasks.active()) {
+            for (GroupTask task : tasks.active()) {
                 since.put(task, current.activeSince().getOrDefault(task, targetEpoch));
             }
         }

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * @param standby the tasks that keep a copy of the state
  * @param warmup the tasks that copy the state in order to become active. As in Kafka 4.4, the assignor creates none.
  */
-public record Tasks(SortedSet<TaskId> active, SortedSet<TaskId> standby, SortedSet<TaskId> warmup) {
+public record Tasks(SortedSet<GroupTask> active, SortedSet<GroupTask> standby, SortedSet<GroupTask> warmup) {
     /** No tasks. */
     public static final Tasks NONE =
             new Tasks(Collections.emptySortedSet(), Collections.emptySortedSet(), Collections.emptySortedSet());
@@ -23,7 +23,7 @@ public record Tasks(SortedSet<TaskId> active, SortedSet<TaskId> standby, SortedS
     }
 
     /** Returns the active, standby and warm-up tasks, in this order. */
-    public List<SortedSet<TaskId>> roles() {
+    public List<SortedSet<GroupTask>> roles() {
         return List.of(active, standby, warmup);
     }
 
@@ -33,7 +33,7 @@ public record Tasks(SortedSet<TaskId> active, SortedSet<TaskId> standby, SortedS
     }
 
     /** Returns whether the task is a standby or warm-up task. */
-    boolean hasCopy(TaskId task) {
+    boolean hasCopy(GroupTask task) {
         return standby.contains(task) || warmup.contains(task);
     }
 
@@ -52,6 +52,6 @@ public record Tasks(SortedSet<TaskId> active, SortedSet<TaskId> standby, SortedS
     }
 
     long sizeBytes() {
-        return TaskId.sizeBytes(active) + TaskId.sizeBytes(standby) + TaskId.sizeBytes(warmup);
+        return GroupTask.sizeBytes(active) + GroupTask.sizeBytes(standby) + GroupTask.sizeBytes(warmup);
     }
 }

@@ -34,8 +34,8 @@ final class TasksFormat {
         return out.noTags();
     }
 
-    private static void write(SchemaWriter out, SortedSet<TaskId> tasks, @Nullable Map<TaskId, Integer> since) {
-        out.compactArray(TaskId.bySubtopology(tasks).entrySet(), each -> {
+    private static void write(SchemaWriter out, SortedSet<GroupTask> tasks, @Nullable Map<GroupTask, Integer> since) {
+        out.compactArray(GroupTask.bySubtopology(tasks).entrySet(), each -> {
             out.compactString(each.getKey()).compactArray(each.getValue(), out::int32);
             if (since == null) {
                 out.noTags();
@@ -43,7 +43,7 @@ final class TasksFormat {
                 SchemaWriter epochs = new SchemaWriter();
                 epochs.compactArray(
                         each.getValue(),
-                        partition -> epochs.int32(since.getOrDefault(new TaskId(each.getKey(), partition), 0)));
+                        partition -> epochs.int32(since.getOrDefault(new GroupTask(each.getKey(), partition), 0)));
                 out.tag(RecordParts.FIRST_TAG, epochs);
             }
         });
@@ -71,13 +71,13 @@ final class TasksFormat {
                 .filter(each -> id(each) == stateId)
                 .findFirst()
                 .orElse(MemberState.UNKNOWN);
-        Map<TaskId, Integer> since = new HashMap<>();
+        Map<GroupTask, Integer> since = new HashMap<>();
         return new CurrentTasks(
                 epoch, previousEpoch, state, readTasks(in, epoch, since), readTasks(in, epoch, since), since);
     }
 
-    private static Tasks readTasks(SchemaReader in, int memberEpoch, Map<TaskId, Integer> activeSince) {
-        Map<TaskId, Integer> active = readRole(in, memberEpoch);
+    private static Tasks readTasks(SchemaReader in, int memberEpoch, Map<GroupTask, Integer> activeSince) {
+        Map<GroupTask, Integer> active = readRole(in, memberEpoch);
         activeSince.putAll(active);
         return new Tasks(
                 new TreeSet<>(active.keySet()),
@@ -90,8 +90,8 @@ final class TasksFormat {
      *
      * @param memberEpoch used for all tasks if the record has no epochs, as before Kafka 4.2
      */
-    private static Map<TaskId, Integer> readRole(SchemaReader in, int memberEpoch) {
-        Map<TaskId, Integer> tasks = new HashMap<>();
+    private static Map<GroupTask, Integer> readRole(SchemaReader in, int memberEpoch) {
+        Map<GroupTask, Integer> tasks = new HashMap<>();
         int subtopologies = in.arrayLength();
         for (int i = 0; i < subtopologies; i++) {
             String subtopologyId = in.string();
@@ -100,7 +100,7 @@ final class TasksFormat {
             int[] epochs = field == null ? new int[0] : field.nullableInt32s();
             for (int j = 0; j < partitions.length; j++) {
                 tasks.put(
-                        new TaskId(subtopologyId, partitions[j]),
+                        new GroupTask(subtopologyId, partitions[j]),
                         epochs.length == partitions.length ? epochs[j] : memberEpoch);
             }
         }

@@ -2,16 +2,16 @@ package io.splashdam.broker.coordinator.group.streams;
 
 import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.coordinator.SchemaWriter;
-import io.splashdam.broker.coordinator.group.streams.Topology.CopartitionGroup;
-import io.splashdam.broker.coordinator.group.streams.Topology.InternalTopic;
-import io.splashdam.broker.coordinator.group.streams.Topology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
 import java.util.List;
 
 /** Reads and writes the fields of Kafka's StreamsGroupTopologyValue. */
 final class TopologyFormat {
     private TopologyFormat() {}
 
-    static SchemaWriter write(SchemaWriter out, Topology topology) {
+    static SchemaWriter write(SchemaWriter out, GroupTopology topology) {
         out.int32(topology.epoch());
         return out.compactArray(topology.subtopologies(), each -> write(out, each))
                 .noTags();
@@ -40,8 +40,8 @@ final class TopologyFormat {
                 .noTags();
     }
 
-    static Topology read(SchemaReader in) {
-        return new Topology(in.int32(), in.structures(() -> readSubtopology(in)));
+    static GroupTopology read(SchemaReader in) {
+        return new GroupTopology(in.int32(), in.structures(() -> readSubtopology(in)));
     }
 
     private static Subtopology readSubtopology(SchemaReader in) {

@@ -28,7 +28,7 @@ public final class TransientState {
     private @Nullable Configuration last;
 
     /** The last result of {@link #configured}, with its inputs. */
-    private record Configuration(Topology topology, ClusterImage image, ConfiguredTopology result) {}
+    private record Configuration(GroupTopology topology, ClusterImage image, ConfiguredTopology result) {}
 
     /**
      * Creates the state of a group that gets its first member or was loaded.
@@ -49,7 +49,7 @@ public final class TransientState {
 
     /** Compares a topology with the topics. The result is reused while both are the same objects. */
     @SuppressWarnings("ReferenceEquality")
-    ConfiguredTopology configured(Topology topology, ClusterImage image) {
+    ConfiguredTopology configured(GroupTopology topology, ClusterImage image) {
         Configuration known = last;
         if (known != null && known.topology() == topology && known.image() == image) {
             return known.result();
@@ -120,7 +120,7 @@ public final class TransientState {
     }
 
     /** Returns the endpoint information of the current {@link #endpointEpoch}. */
-    List<EndpointPartitions> endpoints(StreamsGroup group, Topology topology, ClusterImage image) {
+    List<EndpointPartitions> endpoints(StreamsGroup group, GroupTopology topology, ClusterImage image) {
         if (endpoints == null) {
             endpoints = EndpointPartitions.of(group, topology, image);
         }

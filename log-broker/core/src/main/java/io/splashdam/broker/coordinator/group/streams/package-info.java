@@ -3,7 +3,7 @@
  * the coordinator assigns active and standby tasks.
  *
  * <pre>
- *   Topology + cluster metadata ─► ConfiguredTopology ─► StickyTaskAssignor ─► target assignment
+ *   GroupTopology + cluster metadata ─► ConfiguredTopology ─► StickyTaskAssignor ─► target assignment
  *   StreamsHeartbeat ─► StreamsDraft ─► records that change the StreamsGroup
  *   TaskReconciliation   moves each member from its current tasks to its target
  * </pre>

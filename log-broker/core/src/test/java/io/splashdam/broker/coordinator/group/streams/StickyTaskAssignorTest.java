@@ -52,7 +52,7 @@ class StickyTaskAssignorTest {
 
         Map<String, Tasks> targets = StickyTaskAssignor.assign(members, tasks(8), tasks(8), 1, List.of("zone"));
 
-        Set<TaskId> inFirstZone = new HashSet<>();
+        Set<GroupTask> inFirstZone = new HashSet<>();
         Stream.of("m0", "m1").forEach(id -> targets.get(id).roles().forEach(inFirstZone::addAll));
         assertThat(inFirstZone).hasSize(8);
         assertThat(targets.values()).allMatch(target -> target.standby().size() == 2);
@@ -97,13 +97,13 @@ class StickyTaskAssignorTest {
         return new MemberSpec(id, process, Map.of(), current, Map.of());
     }
 
-    private static SortedSet<TaskId> tasks(int count) {
+    private static SortedSet<GroupTask> tasks(int count) {
         return IntStream.range(0, count)
                 .mapToObj(StickyTaskAssignorTest::task)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static TaskId task(int partition) {
-        return new TaskId("0", partition);
+    private static GroupTask task(int partition) {
+        return new GroupTask("0", partition);
     }
 }

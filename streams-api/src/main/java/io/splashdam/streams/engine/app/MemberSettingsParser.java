@@ -4,7 +4,7 @@ import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.runtime.GroupSettings;
+import io.splashdam.streams.engine.runtime.MemberSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the settings of an application's group. */
-public final class GroupSettingsParser {
+public final class MemberSettingsParser {
     /** Kafka Streams also notices new topics whenever its consumer has another reason to refresh its metadata. */
     private static final long MAX_TOPIC_CHECK_INTERVAL_MS = 30_000;
 
@@ -30,7 +30,7 @@ public final class GroupSettingsParser {
     private final Map<String, ConfigDef.ConfigKey> known =
             StreamsConfig.configDef().configKeys();
 
-    private GroupSettingsParser(AppConfig config) {
+    private MemberSettingsParser(AppConfig config) {
         this.config = config;
     }
 
@@ -40,10 +40,10 @@ public final class GroupSettingsParser {
      * @throws ConfigException if one is invalid
      * @throws UnsupportedOperationException if the protocol does not support the topology
      */
-    public static GroupSettings parse(AppConfig config, ProcessorTopology topology) {
-        GroupSettingsParser parser = new GroupSettingsParser(config);
+    public static MemberSettings parse(AppConfig config, ProcessorTopology topology) {
+        MemberSettingsParser parser = new MemberSettingsParser(config);
         AssignmentConfigs assignment = parser.assignment();
-        return new GroupSettings(
+        return new MemberSettings(
                 parser.protocol(topology),
                 assignment,
                 parser.assignor(),
@@ -52,7 +52,7 @@ public final class GroupSettingsParser {
 
     /** Returns the time between two checks of the source topics. */
     static long topicCheckIntervalMs(AppConfig config) {
-        return new GroupSettingsParser(config).topicCheckIntervalMs();
+        return new MemberSettingsParser(config).topicCheckIntervalMs();
     }
 
     private GroupProtocol protocol(ProcessorTopology topology) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param assignor creates the assignor of {@code task.assignor.class}, or is null for the default
  * @param tags the settings that begin with {@code client.tag.}, without that prefix
  */
-public record GroupSettings(
+public record MemberSettings(
         GroupProtocol protocol,
         AssignmentConfigs assignment,
         @Nullable Supplier<TaskAssignor> assignor,

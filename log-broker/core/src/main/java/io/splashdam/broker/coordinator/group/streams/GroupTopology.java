@@ -14,7 +14,7 @@ import java.util.TreeSet;
  *
  * @param epoch the version of the topology, which the application sets
  */
-public record Topology(int epoch, List<Subtopology> subtopologies) {
+public record GroupTopology(int epoch, List<Subtopology> subtopologies) {
     /**
      * Describes a part of the topology whose tasks run independently of other parts.
      *
@@ -86,7 +86,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
     }
 
     /** Returns whether the topologies differ at most in the order of their subtopologies. */
-    boolean isSameAs(Topology other) {
+    boolean isSameAs(GroupTopology other) {
         return epoch == other.epoch && byId().equals(other.byId());
     }
 

@@ -7,31 +7,31 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements a window store: a view of a {@link KeyValueStore} of the kind {@link StoreShape.Kind#WINDOW}, with values
+ * Implements a window store: a view of a {@link RawStore} of the kind {@link StoreShape.Kind#WINDOW}, with values
  * by key and window start.
  *
  * <p>Owned by the task's thread. Windows before the retention time are not returned, even if they have not been deleted
- * yet. A put into an expired segment is ignored. {@link KeyValueStore#keepExpired} postpones both.
+ * yet. A put into an expired segment is ignored. {@link RawStore#keepExpired} postpones both.
  *
  * <pre>{@code
  * windows.put(key, startMs, value);
  * try (WindowCursor cursor = windows.fetch(key, fromMs, toMs)) { while (cursor.next()) … }
  * }</pre>
  */
-public final class WindowStore {
+public final class RawWindowStore {
     private static final int PREFIX_BYTES = Long.BYTES;
     private static final int SUFFIX_BYTES = Long.BYTES + Integer.BYTES;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-    private final KeyValueStore store;
+    private final RawStore store;
     private final StoreSegments storeSegments;
     private final boolean retainsDuplicates;
     private byte[] composed = new byte[64];
 
     /** Creates a view of {@code store}. */
-    public WindowStore(KeyValueStore store) {
+    public RawWindowStore(RawStore store) {
         if (store.spec().shape().kind() != StoreShape.Kind.WINDOW) {
             throw new IllegalArgumentException("Expected a window store, but " + store.name() + " has the kind "
                     + store.spec().shape().kind());
@@ -92,13 +92,13 @@ public final class WindowStore {
     }
 
     /** Returns the underlying store. It contains the slots that {@link #slot} returns. */
-    public KeyValueStore entries() {
+    public RawStore entries() {
         return store;
     }
 
     /**
      * Returns the slot of a window, or -1 if its segment has expired. It is loaded and written as described in {@link
-     * KeyValueStore}. Only for stores without duplicates.
+     * RawStore}. Only for stores without duplicates.
      */
     public int slot(byte[] bytes, int at, int length, long startMs) {
         long segment = storeSegments.segmentToPut(startMs);
@@ -111,7 +111,7 @@ public final class WindowStore {
         return store.slot(composed, 0, size);
     }
 
-    /** Makes the next {@link KeyValueStore#load} load a window that is likely to be used soon. Changes no result. */
+    /** Makes the next {@link RawStore#load} load a window that is likely to be used soon. Changes no result. */
     public void readAhead(byte[] bytes, int at, int length, long startMs) {
         // compose may replace the array, so it must be called before the array is read.
         int size = compose(startMs / segmentMs(), bytes, at, length, startMs, 0);

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Represents the server's side of one SASL authentication. */
-public interface Exchange {
+public interface ServerExchange {
     /** Processes the next message of the client. Fails if the server cannot decide now, for example under overload. */
     CompletableFuture<Step> evaluate(String message);
 

@@ -9,17 +9,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /** Identifies a task, which processes one partition of each input topic of a subtopology. */
-public record TaskId(String subtopologyId, int partition) implements Comparable<TaskId> {
+public record GroupTask(String subtopologyId, int partition) implements Comparable<GroupTask> {
     @Override
-    public int compareTo(TaskId other) {
+    public int compareTo(GroupTask other) {
         int order = subtopologyId.compareTo(other.subtopologyId);
         return order == 0 ? Integer.compare(partition, other.partition) : order;
     }
 
     /** Returns the partitions of tasks by subtopology, as requests and records contain them. */
-    public static SortedMap<String, List<Integer>> bySubtopology(SortedSet<TaskId> tasks) {
+    public static SortedMap<String, List<Integer>> bySubtopology(SortedSet<GroupTask> tasks) {
         SortedMap<String, List<Integer>> partitions = new TreeMap<>();
-        for (TaskId task : tasks) {
+        for (GroupTask task : tasks) {
             partitions
                     .computeIfAbsent(task.subtopologyId, id -> new ArrayList<>())
                     .add(task.partition);
@@ -28,9 +28,9 @@ public record TaskId(String subtopologyId, int partition) implements Comparable<
     }
 
     /** Returns the estimated memory for these tasks in a collection. */
-    static long sizeBytes(Collection<TaskId> tasks) {
+    static long sizeBytes(Collection<GroupTask> tasks) {
         long bytes = 0;
-        for (TaskId task : tasks) {
+        for (GroupTask task : tasks) {
             bytes += 2L * GroupMemory.ELEMENT_BYTES + task.subtopologyId.length();
         }
         return bytes;

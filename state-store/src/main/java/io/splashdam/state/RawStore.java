@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * store.put(slot, next, 0, next.length);
  * }</pre>
  */
-public final class KeyValueStore {
+public final class RawStore {
     /** The maximum number of keys in one lookup. */
     private static final int MULTI_GET_KEYS = 1024;
 
@@ -65,7 +65,7 @@ public final class KeyValueStore {
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
 
-    KeyValueStore(StoreSpec spec, int index, StateBackend backend, long maxCacheBytes) {
+    RawStore(StoreSpec spec, int index, StateBackend backend, long maxCacheBytes) {
         this.cache = maxCacheBytes == 0 ? StoreCache.smallest() : new StoreCache();
         this.spec = spec;
         this.index = index;
@@ -115,7 +115,7 @@ public final class KeyValueStore {
      * @param query must not use slots, leave a cursor open or call a serde, because the task's next change waits for it
      * @param ifClosed creates the exception that is thrown if the store has been closed
      */
-    public <R> R read(Function<KeyValueStore, R> query, Supplier<RuntimeException> ifClosed) {
+    public <R> R read(Function<RawStore, R> query, Supplier<RuntimeException> ifClosed) {
         synchronized (lock()) {
             if (!isOpen) {
                 throw ifClosed.get();
@@ -205,7 +205,7 @@ public final class KeyValueStore {
      * Runs a query that does not see the changes since the last commit, if {@link #allowCommittedReads} has been
      * called. The query must not use slots. Other threads call this method within {@link #read}.
      */
-    public <R> R readCommitted(Function<KeyValueStore, R> query) {
+    public <R> R readCommitted(Function<RawStore, R> query) {
         // The segments and the expiry are read once, and must include the uncommitted entries.
         if (spec.shape().kind() != StoreShape.Kind.KEY_VALUE) {
             storeSegments.last();

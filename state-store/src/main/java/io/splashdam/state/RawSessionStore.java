@@ -5,18 +5,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements a session store: a view of a {@link KeyValueStore} of the kind {@link StoreShape.Kind#SESSION}, with
+ * Implements a session store: a view of a {@link RawStore} of the kind {@link StoreShape.Kind#SESSION}, with
  * values by key and session.
  *
  * <p>Owned by the task's thread. The end of a session determines its age. Sessions that ended before the retention time
- * are not returned, and cannot be put. {@link KeyValueStore#keepExpired} postpones both.
+ * are not returned, and cannot be put. {@link RawStore#keepExpired} postpones both.
  */
-public final class SessionStore {
-    private final KeyValueStore store;
+public final class RawSessionStore {
+    private final RawStore store;
     private final StoreSegments storeSegments;
 
     /** Creates a view of {@code store}. */
-    public SessionStore(KeyValueStore store) {
+    public RawSessionStore(RawStore store) {
         if (store.spec().shape().kind() != StoreShape.Kind.SESSION) {
             throw new IllegalArgumentException("Expected a session store, but " + store.name() + " has the kind "
                     + store.spec().shape().kind());
@@ -26,13 +26,13 @@ public final class SessionStore {
     }
 
     /** Returns the underlying store, in which slots are loaded and written. */
-    public KeyValueStore entries() {
+    public RawStore entries() {
         return store;
     }
 
     /**
      * Returns the slot of a session, or -1 if its segment has expired. It is loaded and written as described in {@link
-     * KeyValueStore}.
+     * RawStore}.
      */
     public int slot(byte[] key, long startMs, long endMs) {
         long segment = storeSegments.segmentToPut(endMs);
@@ -47,7 +47,7 @@ public final class SessionStore {
         return store.slot(composed, 0, composed.length);
     }
 
-    /** Keeps an index on the heap from now on, which makes {@link #find} fast; see {@link WindowStore#keepIndex}. */
+    /** Keeps an index on the heap from now on, which makes {@link #find} fast; see {@link RawWindowStore#keepIndex}. */
     public void keepIndex(long spanMs) {
         storeSegments.keepIndex(spanMs);
     }
