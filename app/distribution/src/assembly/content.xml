@@ -22,7 +22,7 @@
     <fileSet><directory>${project.basedir}/src/root</directory><outputDirectory>/</outputDirectory></fileSet>
     <fileSet>
       <directory>${project.basedir}/../..</directory><outputDirectory>/</outputDirectory>
-      <includes><include>LICENSE</include><include>NOTICE</include><include>CHANGELOG.md</include><include>docs/*.md</include><include>docs/performance/*</include><include>perf/README.md</include></includes>
+      <includes><include>LICENSE</include><include>NOTICE</include><include>CHANGELOG.md</include><include>docs/**</include><include>*/README.md</include></includes>
     </fileSet>
   </fileSets>
   <dependencySets>

@@ -62,7 +62,8 @@ public final class SessionCursor implements AutoCloseable {
                 startMs = view.getLong(stored.length - Long.BYTES);
                 if (endMs >= earliestEndMs
                         && startMs <= latestStartMs
-                        && RawSessionStore.isBetween(fromKey, toKey, stored, PREFIX_BYTES, stored.length - SUFFIX_BYTES)) {
+                        && RawSessionStore.isBetween(
+                                fromKey, toKey, stored, PREFIX_BYTES, stored.length - SUFFIX_BYTES)) {
                     return true;
                 }
             }

@@ -74,8 +74,7 @@ public record StorePage(List<Entry> entries, byte @Nullable [] next, int prefixB
      * @param maxEntries the maximum number of entries that are examined, including those that do not match
      * @param maxBytes the page ends when its entries have reached this size
      */
-    public static StorePage read(
-            RawStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
+    public static StorePage read(RawStore store, Query query, byte @Nullable [] from, int maxEntries, long maxBytes) {
         Reader reader = new Reader(store, query, from, maxEntries, maxBytes);
         return switch (store.spec().shape().kind()) {
             case KEY_VALUE -> reader.range(query.fromKey(), after(query.toKey()));

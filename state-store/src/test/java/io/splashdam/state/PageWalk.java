@@ -21,12 +21,7 @@ final class PageWalk {
     }
 
     static List<StorePage.Entry> all(
-            RawStore store,
-            byte @Nullable [] fromKey,
-            byte @Nullable [] toKey,
-            long fromMs,
-            long toMs,
-            Random random) {
+            RawStore store, byte @Nullable [] fromKey, byte @Nullable [] toKey, long fromMs, long toMs, Random random) {
         StorePage.Query query = new StorePage.Query(fromKey, toKey, fromMs, toMs);
         List<StorePage.Entry> found = new ArrayList<>();
         byte[] next = null;

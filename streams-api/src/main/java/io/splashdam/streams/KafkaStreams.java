@@ -2,11 +2,11 @@ package io.splashdam.streams;
 
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
 import io.splashdam.streams.engine.app.Artifact;
-import io.splashdam.streams.engine.app.MemberSettingsParser;
 import io.splashdam.streams.engine.app.HandlerSettings;
 import io.splashdam.streams.engine.app.InstanceContext;
 import io.splashdam.streams.engine.app.InstanceMetrics;
 import io.splashdam.streams.engine.app.KafkaExceptions;
+import io.splashdam.streams.engine.app.MemberSettingsParser;
 import io.splashdam.streams.engine.app.StoreQueries;
 import io.splashdam.streams.engine.app.StoreSources;
 import io.splashdam.streams.engine.app.StreamsSettings;

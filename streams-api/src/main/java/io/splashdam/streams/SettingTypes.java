@@ -3,7 +3,6 @@ package io.splashdam.streams;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.errors.DefaultProductionExceptionHandler;
 import io.splashdam.streams.errors.LogAndFailExceptionHandler;
 import io.splashdam.streams.errors.LogAndFailProcessingExceptionHandler;

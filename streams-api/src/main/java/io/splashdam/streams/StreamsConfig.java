@@ -1,9 +1,8 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.app.Artifact;
 import io.splashdam.streams.engine.kafka.ClientConfigs;
 import io.splashdam.streams.engine.stores.QuerySettings;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler;

@@ -1,8 +1,7 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.app.Artifact;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.runtime.Engine;
@@ -25,6 +24,7 @@ import io.splashdam.streams.engine.testing.TemporaryStores;
 import io.splashdam.streams.engine.testing.UnprocessedRecords;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.WatermarkedSubTopologies;
@@ -213,8 +213,8 @@ public class TopologyTestDriver implements Closeable {
             EngineConfig config,
             @Nullable TimestampExtractor defaultExtractor,
             long initialMs) {
-        boolean isOneTask =
-                Profile.isKafkaStreams() && WatermarkedSubTopologies.of(topology).isEmpty();
+        boolean isOneTask = Profile.isKafkaStreams()
+                && WatermarkedSubTopologies.of(topology).isEmpty();
         ProcessorTopology formatted =
                 TableFormats.apply(topology, config.serdes().appConfigs());
         this.topology = isOneTask ? patterns.replacePatterns(formatted.merged()) : formatted;
@@ -424,12 +424,7 @@ public class TopologyTestDriver implements Closeable {
 
     /** One of the ways to see a store in {@link StoreViews}. */
     private interface View {
-        StateStore of(
-                io.splashdam.state.RawStore store,
-                Codec<?> keySerde,
-                Codec<?> valueSerde,
-                long windowSizeMs,
-                Runnable dropped);
+        StateStore of(RawStore store, Codec<?> keySerde, Codec<?> valueSerde, long windowSizeMs, Runnable dropped);
     }
 
     private StateStore view(String name, View view) {
@@ -447,7 +442,7 @@ public class TopologyTestDriver implements Closeable {
     }
 
     /** There are one partition and one thread. */
-    private io.splashdam.state.RawStore store(String name) {
+    private RawStore store(String name) {
         SharedStore shared = globals.store(name);
         return shared != null
                 ? shared.read(store -> store)

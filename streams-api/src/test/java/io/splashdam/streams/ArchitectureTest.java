@@ -35,6 +35,36 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> API = resideInAnyPackage("io.splashdam.streams..")
             .and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
 
+    private static final List<String> ENTRY_CLASSES = List.of(
+            "AppConfig",
+            "Application",
+            "AutoOffsetReset",
+            "Consumed",
+            "EmitStrategy",
+            "JsonSerde",
+            "KStream",
+            "KafkaStreams",
+            "Materialized",
+            "MockProcessorContext",
+            "QueryableStoreTypes",
+            "SettingRules",
+            "SettingTypes",
+            "SimpleSerde",
+            "StickyTaskAssignor",
+            "Stores",
+            "StreamsApp",
+            "StreamsBuilder",
+            "StreamsConfig",
+            "Suppressed",
+            "TaskAssignmentUtils",
+            "TestInputTopic",
+            "TestOutputTopic",
+            "TimestampedBytesStore",
+            "Topology",
+            "TopologyConfig",
+            "TopologyTestDriver",
+            "Windows");
+
     /** The layers outside of the API from top to bottom. A package may depend on the packages of lower layers only. */
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("http"),
@@ -115,6 +145,16 @@ class ArchitectureTest {
                     "io.splashdam.streams.engine.task..",
                     "io.splashdam.streams.engine.processor..",
                     "io.splashdam.streams.engine.operator..");
+
+    /** The packages of the API have the cycles that they have in Kafka Streams. Only these classes call the engine. */
+    @ArchTest
+    static final ArchRule onlyListedClassesOfTheApiUseTheEngine = noClasses()
+            .that(API)
+            .and()
+            .haveNameNotMatching(".*[.](" + String.join("|", ENTRY_CLASSES) + ")([$].*)?")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "engine..");
 
     /** The relocated artifact contains the API and the engine only. */
     @ArchTest

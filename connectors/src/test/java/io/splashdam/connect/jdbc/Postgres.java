@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.broker.process.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -14,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Runs the PostgreSQL server that is installed on this machine, with its own directory and port. Tests are skipped with
@@ -36,7 +36,9 @@ public final class Postgres implements AutoCloseable {
 
     public static Postgres start() throws IOException, InterruptedException {
         Path bin = find();
-        Assumptions.assumeTrue(bin != null, "skipped: no PostgreSQL server in /usr/lib/postgresql or /usr/local/bin");
+        if (bin == null) {
+            return Programs.missing("PostgreSQL server in /usr/lib/postgresql or /usr/local/bin");
+        }
         Path directory = Files.createTempDirectory("splashdam-postgres");
         if (isRoot()) {
             run(List.of("chown", "postgres", directory.toString()));

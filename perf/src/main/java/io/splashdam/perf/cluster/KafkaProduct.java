@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +101,7 @@ public final class KafkaProduct implements Product {
     }
 
     private ProcessBuilder java(String heap, String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = JavaProgram.java();
         command.addAll(List.of(heap.strip().split("\\s+", -1)));
         command.addAll(PERFORMANCE_OPTIONS);
         command.addAll(List.of("-Dlog4j2.level=INFO", "-cp", classPath));

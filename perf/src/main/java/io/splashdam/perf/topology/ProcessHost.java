@@ -1,5 +1,6 @@
 package io.splashdam.perf.topology;
 
+import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.measure.ProcessFigures;
@@ -10,7 +11,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,8 +74,7 @@ public final class ProcessHost implements TopologyHost {
     }
 
     private Process launch() throws LoadFailure {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = JavaProgram.java();
         command.addAll(List.of(HEAP_OPTION, "--enable-native-access=ALL-UNNAMED"));
         // RocksDB unpacks its native library there, and a killed process does not delete it.
         command.add("-Djava.io.tmpdir=" + directory);

@@ -3,6 +3,7 @@ package io.splashdam.state.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.state.RawSessionStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.SessionWalk;
 import io.splashdam.state.SlotList;
 import io.splashdam.state.StateBackend;
@@ -11,7 +12,6 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.WindowCursor;
-import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.WindowWalk;
 import io.splashdam.state.memory.MemoryBackend;
 import java.lang.reflect.Proxy;

@@ -1,15 +1,15 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.coordinator.group.streams.EndpointPartitions;
-import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
-import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
-import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
 import io.splashdam.broker.coordinator.group.streams.GroupTask;
-import io.splashdam.broker.coordinator.group.streams.Tasks;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
+import io.splashdam.broker.coordinator.group.streams.Tasks;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.LinkedHashMap;
 import java.util.List;

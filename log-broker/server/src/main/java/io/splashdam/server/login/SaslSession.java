@@ -69,7 +69,8 @@ final class SaslSession {
      *
      * @param exchanges begins an exchange for an enabled mechanism
      */
-    record Context(SaslConfig config, Function<String, ServerExchange> exchanges, LoginAudit audit, InstantSource clock) {}
+    record Context(
+            SaslConfig config, Function<String, ServerExchange> exchanges, LoginAudit audit, InstantSource clock) {}
 
     /** A response that has not been sent yet. It has no header after a handshake of version 0. */
     private record Reply(PendingResponse pending, @Nullable RequestHeader header) {

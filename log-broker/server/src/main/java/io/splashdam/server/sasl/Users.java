@@ -81,7 +81,8 @@ public final class Users {
         Verified known = fixed == null
                 ? verified.get(user)
                 : new Verified(
-                        macOf(fixed.value()), new ServerExchange.Accepted(user, "", ServerExchange.Accepted.NEVER, () -> true));
+                        macOf(fixed.value()),
+                        new ServerExchange.Accepted(user, "", ServerExchange.Accepted.NEVER, () -> true));
         if (known != null
                 && MessageDigest.isEqual(Scram.utf8(known.passwordMac()), Scram.utf8(macOf(password)))
                 && known.login().isCurrent().getAsBoolean()) {

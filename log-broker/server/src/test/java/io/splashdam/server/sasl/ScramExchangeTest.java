@@ -92,7 +92,8 @@ class ScramExchangeTest {
                 ((ServerExchange.Challenge) exchange.evaluate(client.first()).join()).message());
 
         assertThatThrownBy(() -> client.answer("v=AAAA")).isInstanceOf(ProtocolException.class);
-        assertThat(client.answer(((ServerExchange.Accepted) exchange.evaluate(proof).join()).message()))
+        assertThat(client.answer(
+                        ((ServerExchange.Accepted) exchange.evaluate(proof).join()).message()))
                 .isNull();
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.perf.embedded.streams;
 
+import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.streams.AppConfig;
 import java.io.BufferedReader;
@@ -103,8 +104,7 @@ public final class RestartLoad {
     }
 
     private Child start(Path own, String how) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = JavaProgram.java();
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument -> !argument.startsWith("-agentlib") && !argument.startsWith("-javaagent"))
                 .forEach(command::add);

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.kafka.ClientVersion;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.StreamsException;
 import java.io.IOException;
 import java.io.InputStream;

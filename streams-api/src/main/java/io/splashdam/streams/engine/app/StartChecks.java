@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 

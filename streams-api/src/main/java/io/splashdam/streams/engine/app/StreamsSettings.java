@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.config.NearestKey;
 import io.splashdam.broker.config.NumericSetting;
 import io.splashdam.streams.AppConfig;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.assignment;
 
-import java.util.stream.Collectors;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +116,9 @@ public final class TaskAssignment {
                 places.put(peers.get(i), (i + 0.5) / peers.size());
             }
         }
-        return places.keySet().stream().sorted(Comparator.comparing(places::get)).toList();
+        return places.keySet().stream()
+                .sorted(Comparator.comparing(places::get))
+                .toList();
     }
 
     private @Nullable MemberLoad leastLoaded(TaskId task, Function<MemberLoad, Integer> load, int most) {

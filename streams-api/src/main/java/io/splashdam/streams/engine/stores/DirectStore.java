@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.api.RecordMetadata;
 import io.splashdam.streams.query.PositionBound;
@@ -25,7 +26,7 @@ public interface DirectStore {
     void setCaller(Caller caller);
 
     /** Returns the store of the application behind a store of a task, or null if the engine's views must be used. */
-    static @Nullable StateStore of(io.splashdam.state.RawStore store) {
+    static @Nullable StateStore of(RawStore store) {
         return store.external() instanceof DirectStore direct ? direct.store() : null;
     }
 

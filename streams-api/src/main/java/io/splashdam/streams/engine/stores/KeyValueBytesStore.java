@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.KeyRange;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.processor.StateRestoreCallback;
@@ -43,7 +44,7 @@ class KeyValueBytesStore extends BytesStore implements KeyValueBytes {
 
     @Override
     public long approximateNumEntries() {
-        return read(io.splashdam.state.RawStore::approximateCount);
+        return read(RawStore::approximateCount);
     }
 
     static final class Timestamped extends KeyValueBytesStore implements TimestampedBytesStore {

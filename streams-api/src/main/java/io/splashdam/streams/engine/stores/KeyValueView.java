@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.KeyRange;
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StateCursor;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A store of bytes in its own types. Owned by the task's thread. */
 class KeyValueView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, TaskStore {
-    private final io.splashdam.state.RawStore store;
+    private final RawStore store;
     private final StoreAccess access;
     private final ValueForm form;
     private final Codec<K> keySerde;

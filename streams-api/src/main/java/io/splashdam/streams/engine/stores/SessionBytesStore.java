@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.state.RawSessionStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
@@ -41,7 +42,7 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
 
     @Override
     public void put(Windowed<Bytes> session, byte @Nullable [] value) {
-        write(store -> new io.splashdam.state.RawSessionStore(store)
+        write(store -> new RawSessionStore(store)
                 .put(
                         session.key().get(),
                         session.window().start(),
@@ -56,8 +57,7 @@ final class SessionBytesStore extends BytesStore implements SessionStore<Bytes, 
 
     @Override
     public byte @Nullable [] fetchSession(Bytes key, long startMs, long endMs) {
-        return entries.value(
-                0, store -> new io.splashdam.state.RawSessionStore(store).fetchSession(key.get(), startMs, endMs));
+        return entries.value(0, store -> new RawSessionStore(store).fetchSession(key.get(), startMs, endMs));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.KeyRange;
+import io.splashdam.state.RawStore;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.processor.StateStore;
@@ -82,7 +83,7 @@ class SharedView<K, V> extends KeyRanges<K, V> implements KeyValueStore<K, V>, T
 
     @Override
     public long approximateNumEntries() {
-        return access.read(io.splashdam.state.RawStore::approximateCount);
+        return access.read(RawStore::approximateCount);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
@@ -48,6 +49,6 @@ public interface TaskStore extends StateStore {
 
     @Override
     default boolean isOpen() {
-        return access().read(io.splashdam.state.RawStore::isOpen);
+        return access().read(RawStore::isOpen);
     }
 }

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.stores;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.VersionedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.state.ReadOnlyVersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedKeyValueStore;
 import io.splashdam.streams.state.VersionedRecord;

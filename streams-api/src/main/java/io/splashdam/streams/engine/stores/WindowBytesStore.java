@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.stores;
 
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.stores.typed.ChangelogKeys;
@@ -53,12 +54,12 @@ class WindowBytesStore extends BytesStore implements WindowStore<Bytes, byte[]> 
 
     @Override
     public void put(Bytes key, byte @Nullable [] value, long windowStartMs) {
-        write(store -> new io.splashdam.state.RawWindowStore(store).put(key.get(), windowStartMs, value));
+        write(store -> new RawWindowStore(store).put(key.get(), windowStartMs, value));
     }
 
     @Override
     public byte @Nullable [] fetch(Bytes key, long timeMs) {
-        return entries.value(0, store -> new io.splashdam.state.RawWindowStore(store).fetch(key.get(), timeMs));
+        return entries.value(0, store -> new RawWindowStore(store).fetch(key.get(), timeMs));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.stores;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.RawSessionStore;
+import io.splashdam.state.RawWindowStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
@@ -68,8 +70,7 @@ public final class WindowedViews {
         @Override
         public @Nullable V fetch(K key, long timeMs) {
             byte[] bytes = entries.bytes(key);
-            return entries.value(
-                    partOf.applyAsInt(bytes), store -> new io.splashdam.state.RawWindowStore(store).fetch(bytes, timeMs));
+            return entries.value(partOf.applyAsInt(bytes), store -> new RawWindowStore(store).fetch(bytes, timeMs));
         }
 
         @Override
@@ -131,7 +132,7 @@ public final class WindowedViews {
         private final ValueForm form;
         private final Codec<Object> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
-        private io.splashdam.state.@Nullable WindowStore store;
+        private @Nullable RawWindowStore store;
 
         TaskWindows(StoreAccess access, ValueForm form) {
             super(entriesOf(access, form, access.windowSizeMs()), key -> 0);
@@ -140,9 +141,9 @@ public final class WindowedViews {
             this.valueSerde = access.values(form);
         }
 
-        private io.splashdam.state.RawWindowStore forWriting() {
+        private RawWindowStore forWriting() {
             if (store == null) {
-                store = new io.splashdam.state.RawWindowStore(access.forWriting());
+                store = new RawWindowStore(access.forWriting());
             }
             return store;
         }
@@ -248,8 +249,7 @@ public final class WindowedViews {
             byte[] bytes = entries.bytes(key);
             return entries.value(
                     partOf.applyAsInt(bytes),
-                    store -> new io.splashdam.state.RawSessionStore(store)
-                            .fetchSession(bytes, sessionStartMs, sessionEndMs));
+                    store -> new RawSessionStore(store).fetchSession(bytes, sessionStartMs, sessionEndMs));
         }
 
         @Override
@@ -280,7 +280,7 @@ public final class WindowedViews {
         private final ValueForm form;
         private final Codec<Object> valueSerde;
         private final ByteSink bytes = new ByteSink(64);
-        private io.splashdam.state.@Nullable SessionStore store;
+        private @Nullable RawSessionStore store;
 
         TaskSessions(StoreAccess access, ValueForm form) {
             super(entriesOf(access, form, -1), key -> 0);
@@ -289,9 +289,9 @@ public final class WindowedViews {
             this.valueSerde = access.values(form);
         }
 
-        private io.splashdam.state.RawSessionStore forWriting() {
+        private RawSessionStore forWriting() {
             if (store == null) {
-                store = new io.splashdam.state.RawSessionStore(access.forWriting());
+                store = new RawSessionStore(access.forWriting());
             }
             return store;
         }

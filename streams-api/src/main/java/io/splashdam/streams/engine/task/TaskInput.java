@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -17,6 +16,7 @@ import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.List;
@@ -198,7 +198,8 @@ public final class TaskInput {
 
     private void reject(Exception cause) {
         // Kafka Streams has no handler for the exceptions of a timestamp extractor.
-        boolean isOfExtractor = extractor != null && !Profile.isKafkaStreams() && !OperatorFailureHandler.isFatal(cause);
+        boolean isOfExtractor =
+                extractor != null && !Profile.isKafkaStreams() && !OperatorFailureHandler.isFatal(cause);
         if (!(cause instanceof UnreadableRecord) && !isOfExtractor) {
             throw new OperatorFailure(source.name(), raw.origin(), cause);
         }

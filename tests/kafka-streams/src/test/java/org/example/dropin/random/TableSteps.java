@@ -135,7 +135,8 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         ValueJoiner<String, String, String> joiner = functions.joiner();
         boolean isStored = choices.oneIn(2);
         parts.isBehindJoin = true;
-        // Kafka Streams keeps the result of an inner join if it sees the deletions on both sides only after both have happened.
+        // Kafka Streams keeps the result of an inner join if it sees the deletions on both sides only after both have
+        // happened.
         if (parts.isOrdered() && choices.option(3, "inner")) {
             parts.add(isStored ? left.join(right, joiner, parts.keyValueStore()) : left.join(right, joiner));
         } else if (choices.option(2, "left")) {

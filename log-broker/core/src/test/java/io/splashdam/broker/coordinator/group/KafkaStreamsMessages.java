@@ -1,11 +1,11 @@
 package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.coordinator.group.streams.EndpointPartitions;
-import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.GroupTask;
-import io.splashdam.broker.coordinator.group.streams.Tasks;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.streams.Tasks;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.StickyTaskAssignor;
 import io.splashdam.broker.coordinator.group.streams.StickyTaskAssignor.MemberSpec;
-import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.Tasks;
 import java.util.HashMap;
 import java.util.List;

@@ -19,13 +19,13 @@ import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommi
 import io.splashdam.broker.coordinator.group.offset.CommitResponse;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
 import io.splashdam.broker.coordinator.group.streams.EndpointPartitions;
+import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupRecords;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsRequestCheck;
 import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
-import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

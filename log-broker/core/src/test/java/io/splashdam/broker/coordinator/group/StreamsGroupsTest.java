@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.coordinator.group.streams.EndpointPartitions;
-import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
-import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
-import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
-import io.splashdam.broker.coordinator.group.streams.StreamsStatus.Code;
 import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.CopartitionGroup;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.Subtopology;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.streams.StreamsStatus;
+import io.splashdam.broker.coordinator.group.streams.StreamsStatus.Code;
 import io.splashdam.broker.coordinator.group.streams.UserEndpoint;
 import java.util.Collections;
 import java.util.List;
@@ -163,7 +163,11 @@ class StreamsGroupsTest {
     }
 
     private static StreamsHeartbeatRequest request(
-            String memberId, int epoch, @Nullable GroupTopology topology, @Nullable String instanceId, boolean isShutdown) {
+            String memberId,
+            int epoch,
+            @Nullable GroupTopology topology,
+            @Nullable String instanceId,
+            boolean isShutdown) {
         return request(memberId, epoch, topology, instanceId, isShutdown, null);
     }
 

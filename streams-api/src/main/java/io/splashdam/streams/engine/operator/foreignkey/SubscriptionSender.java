@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import java.util.concurrent.atomic.AtomicReference;
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -9,8 +9,8 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.state.ByteSink;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 

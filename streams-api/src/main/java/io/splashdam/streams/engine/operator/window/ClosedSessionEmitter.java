@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.SessionCursor;
 import io.splashdam.state.RawSessionStore;
+import io.splashdam.state.SessionCursor;
 import io.splashdam.state.StoreType;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -46,7 +46,11 @@ final class WindowSlots {
     private int count;
 
     WindowSlots(
-            Windows<?> windows, RawWindowStore store, WindowedTable table, TaskProgress taskProgress, LateRecords late) {
+            Windows<?> windows,
+            RawWindowStore store,
+            WindowedTable table,
+            TaskProgress taskProgress,
+            LateRecords late) {
         this.taskProgress = taskProgress;
         this.store = store;
         this.table = table;

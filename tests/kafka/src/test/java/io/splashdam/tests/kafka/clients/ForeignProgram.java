@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /** Runs external programs with a timeout. */
 final class ForeignProgram {
@@ -33,8 +33,7 @@ final class ForeignProgram {
     /** Skips the test with a message, unless the command {@code probe} returns 0. */
     static void require(String what, String... probe) throws IOException, InterruptedException {
         if (!isThere(probe)) {
-            System.out.println("skipped: no " + what + " here");
-            Assumptions.abort("no " + what);
+            Programs.missing(what);
         }
     }
 

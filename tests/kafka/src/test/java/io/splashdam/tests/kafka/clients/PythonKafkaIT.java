@@ -3,8 +3,8 @@ package io.splashdam.tests.kafka.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Programs;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +53,6 @@ class PythonKafkaIT {
                 return python;
             }
         }
-        System.out.println("skipped: no Python with the module " + module + " here");
-        return Assumptions.abort("no Python with " + module);
+        return Programs.missing("Python with the module " + module);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-class MalformedFrameTest {
+class MalformedFrameIT {
     private static final RequestDecoder DECODER = new RequestDecoder(SupportedApis.ALL, Integer.MAX_VALUE);
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 

@@ -1,0 +1,17 @@
+package io.splashdam.broker.process;
+
+import org.junit.jupiter.api.Assumptions;
+
+/** Handles the absence of a program that a test needs. */
+public final class Programs {
+    private Programs() {}
+
+    /** Skips the test. Fails it if {@code SPLASHDAM_REQUIRE_PROGRAMS} is set, as in the pipeline. Never returns. */
+    public static <T> T missing(String what) {
+        if (System.getenv("SPLASHDAM_REQUIRE_PROGRAMS") != null) {
+            throw new AssertionError("no " + what + " here; .ci/run must install it");
+        }
+        System.out.println("skipped: no " + what + " here");
+        return Assumptions.abort("no " + what);
+    }
+}
