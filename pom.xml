@@ -126,8 +126,8 @@
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} ${module.test.args}</test.jvm.args>
     <module.test.args/>
-    <!-- Short tests end before the second compiler pays off. The profile soak uses it. -->
-    <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
+    <!-- Short tests end before the second compiler and a concurrent collector pay off. The profile soak uses both. -->
+    <test.compiler.args>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler.args>
     <!-- The checks of Error Prone that only warn cannot fail a build, and take most of its time. -->
     <errorprone.flags>-XepDisableAllWarnings</errorprone.flags>
     <!-- JVMs that run test classes of a module at the same time. -->

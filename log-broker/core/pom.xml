@@ -41,7 +41,12 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><id>simulation</id><goals><goal>test-jar</goal></goals></execution></executions>
+        <executions>
+          <execution>
+            <id>fixtures</id><goals><goal>test-jar</goal></goals>
+            <configuration><excludes><exclude>logback-test.xml</exclude></excludes></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

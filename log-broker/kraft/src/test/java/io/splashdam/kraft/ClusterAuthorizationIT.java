@@ -1,5 +1,6 @@
 package io.splashdam.kraft;
 
+import static io.splashdam.kraft.Requests.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,11 +11,9 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.server.wire.SupportedApis;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,9 +30,6 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
-import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,21 +141,5 @@ class ClusterAuthorizationIT {
                 .results()
                 .map(code -> ErrorCode.of(Short.parseShort(code.group(1))))
                 .toList();
-    }
-
-    private static ApiMessage exchange(Socket socket, ApiMessage request, int version) throws IOException {
-        var header = new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, "", 0);
-        ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion());
-        socket.getOutputStream()
-                .write(ByteBuffer.allocate(Integer.BYTES + bytes.remaining())
-                        .putInt(bytes.remaining())
-                        .put(bytes)
-                        .array());
-        var in = new DataInputStream(socket.getInputStream());
-        ByteBuffer received = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-        ResponseHeader.parse(received, header.toResponseHeader().headerVersion());
-        ApiMessage response = header.apiKey().messageType.newResponse();
-        response.read(new ByteBufferAccessor(received), header.apiVersion());
-        return response;
     }
 }

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.kraft.rpc.BlockingConnection;
-import io.splashdam.server.login.ClientSecurity;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -226,9 +225,10 @@ class FollowerReadsIT {
     }
 
     private static ApiMessage ask(int id, ApiMessage request, int version) throws IOException {
-        try (var connection = new BlockingConnection(
-                cluster.nodes.broker(id).config().network().listeners().get(0).bind(), ClientSecurity.PLAINTEXT)) {
-            return connection.send(request, version);
+        var address =
+                cluster.nodes.broker(id).config().network().listeners().get(0).bind();
+        try (var socket = new Socket(address.host(), address.port())) {
+            return Requests.exchange(socket, request, version);
         }
     }
 }

@@ -16,6 +16,7 @@ import io.splashdam.server.login.NodeAuthentication;
 import io.splashdam.server.tls.CertificateAuthority;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,9 +176,17 @@ class SecuredClusterIT {
                         new DynamicBrokerConfig(BrokerConfig.of(onlyTls)),
                         new AuditLog(InstantSource.system()),
                         InstantSource.system());
-                var connection = new BlockingConnection(port, stranger.client("SSL"))) {
-            assertThat(connection.versions().unknownTaggedFields()).isEmpty();
-            assertThatThrownBy(() -> connection.send(new DescribeClusterRequestData(), 1))
+                var socket =
+                        stranger.client("SSL").tls().clientSocket(new Socket(port.host(), port.port()), port.host())) {
+            assertThat(Requests.exchange(
+                                    socket,
+                                    new ApiVersionsRequestData()
+                                            .setClientSoftwareName("test")
+                                            .setClientSoftwareVersion("1"),
+                                    3)
+                            .unknownTaggedFields())
+                    .isEmpty();
+            assertThatThrownBy(() -> Requests.exchange(socket, new DescribeClusterRequestData(), 1))
                     .isInstanceOf(EOFException.class);
         }
     }

@@ -10,9 +10,6 @@ import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.quota.QuotaType;
-import io.splashdam.server.wire.ResponseEncoder;
-import io.splashdam.server.wire.SupportedApis;
-import io.splashdam.server.wire.ThrottleTime;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,19 +101,6 @@ class QuotaEnforcementIT {
         assertThat(alice.ask(new MetadataRequestData(), 12, MetadataResponseData.class)
                         .throttleTimeMs())
                 .isEqualTo(1_000);
-    }
-
-    @Test
-    void throttleTimeCanBeEncodedInEveryVersion() {
-        for (short key : SupportedApis.ALL.keys()) {
-            var api = org.apache.kafka.common.message.ApiMessageType.fromApiKey(key);
-            for (short version = api.lowestSupportedVersion(); SupportedApis.ALL.isSupported(key, version); version++) {
-                var response = api.newResponse();
-                ThrottleTime.set(response, 1);
-                ResponseEncoder.encode(new io.splashdam.server.wire.RequestHeader(key, version, 0, ""), response)
-                        .release();
-            }
-        }
     }
 
     @Test

@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Assumptions;
 public final class Programs {
     private Programs() {}
 
-    /** Skips the test. Fails it if {@code SPLASHDAM_REQUIRE_PROGRAMS} is set, as in the pipeline. Never returns. */
+    /** Skips the test. Fails it if {@code REQUIRE_TEST_PROGRAMS} is set, as in the pipeline. Never returns. */
     public static <T> T missing(String what) {
-        if (System.getenv("SPLASHDAM_REQUIRE_PROGRAMS") != null) {
+        if (System.getenv("REQUIRE_TEST_PROGRAMS") != null) {
             throw new AssertionError("no " + what + " here; .ci/run must install it");
         }
         System.out.println("skipped: no " + what + " here");

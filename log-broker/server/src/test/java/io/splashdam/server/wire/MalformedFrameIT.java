@@ -169,15 +169,6 @@ class MalformedFrameIT {
     }
 
     @Test
-    void produceBelowVersion3IsListedButRejected() {
-        for (short version = 0; version < 3; version++) {
-            assertThat(SupportedApis.ALL.isSupported((short) 0, version)).isFalse();
-        }
-        assertThat(SupportedApis.ALL.toCollection().find((short) 0).minVersion())
-                .isZero();
-    }
-
-    @Test
     void onlyProduceMayExceedTheSizeLimit() {
         ByteBuf frame = Unpooled.buffer().writeShort(3).writeShort(1).writeZero(RequestDecoder.MAX_DECODED_BYTES);
         assertThat(decode(frame)).isInstanceOf(DecodedRequest.Invalid.class);

@@ -184,13 +184,16 @@ final class Parts {
     /** Returns a table that exists, or a new source, in which the current step only looks up values. */
     KTable<String, String> tableForLookups(Defined least) {
         KTable<String, String> table = existing(tables, least, 4, "table");
-        if (table == null) {
-            table = source(
-                    choices.oneIn(2)
-                            ? builder.table(input(), Consumed.with(serde(), serde()))
-                            : builder.table(input(), keyValueStore()));
-            add(tables, table, "table", ofTable(Defined.ORDER));
-        }
+        return table == null ? newTable() : table;
+    }
+
+    /** Returns a table that is read from a new input. */
+    KTable<String, String> newTable() {
+        KTable<String, String> table = source(
+                choices.oneIn(2)
+                        ? builder.table(input(), Consumed.with(serde(), serde()))
+                        : builder.table(input(), keyValueStore()));
+        add(tables, table, "table", ofTable(Defined.ORDER));
         return table;
     }
 

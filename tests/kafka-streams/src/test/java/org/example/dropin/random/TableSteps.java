@@ -149,18 +149,23 @@ record TableSteps(Parts parts, Choices choices, Functions functions) {
         }
     }
 
+    /**
+     * Kafka Streams keeps the result of an inner join if the response to a deletion is outdated; Splashdam does not.
+     * No response is outdated if the left table is a new source and the driver passes one record at a time.
+     */
     private void joinByForeignKey() {
-        KTable<String, String> left = parts.tableToJoin();
-        KTable<String, String> right = parts.tableToJoin();
+        boolean isInner = !parts.isOnBroker && !choices.option(2, "left");
+        KTable<String, String> existing = parts.tableToJoin();
+        KTable<String, String> left = isInner ? parts.newTable() : existing;
+        KTable<String, String> right = isInner ? existing : parts.tableToJoin();
         parts.isBehindJoin = true;
         parts.limit(Defined.LAST_VALUES);
         KeyValueMapper<String, String, String> key = functions.key();
         Function<String, String> foreignKey = value -> key.apply(null, value);
         TableJoined<String, String> how = TableJoined.as(choices.nameOrNull("join"));
-        // Kafka Streams keeps the result of an inner join if the response to a deletion is outdated.
         parts.add(
-                !parts.isOrdered() || choices.option(2, "left")
-                        ? left.leftJoin(right, foreignKey, functions.joiner(), how, parts.keyValueStore())
-                        : left.join(right, foreignKey, functions.joiner(), how, parts.keyValueStore()));
+                isInner
+                        ? left.join(right, foreignKey, functions.joiner(), how, parts.keyValueStore())
+                        : left.leftJoin(right, foreignKey, functions.joiner(), how, parts.keyValueStore()));
     }
 }

@@ -240,7 +240,7 @@ public final class MockPrograms {
         try {
             return String.valueOf(read.get());
         } catch (RuntimeException e) {
-            return e.toString();
+            return e.getClass().getName();
         }
     }
 }

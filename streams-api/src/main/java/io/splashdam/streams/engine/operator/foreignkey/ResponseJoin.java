@@ -10,8 +10,8 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
+import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ public final class ResponseJoin implements Operator {
     private final Codec<?> valueSerde;
     private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
-    private final AtomicReference<SubscriptionSender> sender;
+    private final List<SubscriptionSender> sender;
     private final ByteSink bytes = new ByteSink(256);
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
@@ -58,7 +58,7 @@ public final class ResponseJoin implements Operator {
             countDropped.run();
             if (!join.isLeft()
                     && response.foreignValue() == null
-                    && !Objects.requireNonNull(sender.get()).askAgain(in.withValue(left.get()))) {
+                    && !sender.get(0).askAgain(in.withValue(left.get()))) {
                 output.forward(in.withValue(null));
             }
         }

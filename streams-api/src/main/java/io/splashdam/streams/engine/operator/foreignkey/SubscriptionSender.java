@@ -9,8 +9,9 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.streams.engine.serde.Codec;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +41,12 @@ public final class SubscriptionSender implements Operator {
         this.foreignKeySerde = (Codec<Object>) join.foreignKeyCodec(context);
         this.extractor = join.extractor();
         this.isLeft = join.isLeft();
-        ofTask(context, join).set(this);
+        ofTask(context, join).add(this);
     }
 
-    /** Returns the sender of a join in this task. It is set before the first record. */
-    static AtomicReference<SubscriptionSender> ofTask(OperatorContext context, ForeignKeyJoin join) {
-        return context.shared(join.subscriptionTopic(), AtomicReference::new);
+    /** Returns a list that contains the sender of a join in this task, once all operators have been created. */
+    static List<SubscriptionSender> ofTask(OperatorContext context, ForeignKeyJoin join) {
+        return context.shared(join.subscriptionTopic(), ArrayList::new);
     }
 
     /** Returns a factory for the operator. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A row of an inner foreign-key join changes twice before the response to the first change has arrived. */
-class OutdatedResponseTest {
+class OutdatedResponseIT {
     /** The foreign key is the part of a value before the colon. Only customer {@code a} exists. */
     @ParameterizedTest
     @CsvSource({

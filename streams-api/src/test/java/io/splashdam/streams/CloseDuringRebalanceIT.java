@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CloseDuringRebalanceTest {
+class CloseDuringRebalanceIT {
     private static final int PARTITIONS = 2;
 
     /** Makes a rebalance last until the test gives it a permit. */
