@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -7,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Set;
 
 @AnalyzeClasses(packages = "io.splashdam.app", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -15,8 +17,9 @@ class ArchitectureTest {
             slices().matching("io.splashdam.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule commandsDoNotKnowEachOther = slices().matching(
-                    "io.splashdam.app.(run|demo|cluster|topics|groups|records|server|offsets|configs|acls|quotas|trim|logdirs|completion|secure|doctor|apply|dump|backup|reassign|elect|verify|history)..")
+    static final ArchRule commandsDoNotKnowEachOther = slices().matching("io.splashdam.app.(*)..")
+            .that(describe(
+                    "are not shared", slice -> !Set.of("layout", "placement").contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther();
 

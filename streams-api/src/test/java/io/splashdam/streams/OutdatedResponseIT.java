@@ -6,6 +6,8 @@ import io.splashdam.broker.record.BatchBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +54,29 @@ class OutdatedResponseIT {
             Rig.catchUp(app);
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith(String.valueOf(expected)));
+        }
+    }
+
+    @Test
+    void aValueThatDiffersWithEachLookupIsAskedForOnlyOnce(@TempDir Path temp) throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("customers");
+            rig.lines.writeByKey("in", "order", "a");
+            rig.lines.writeByKey("in", "order", "b");
+            AtomicInteger calls = new AtomicInteger();
+
+            Rig.catchUp(rig.start(
+                    Rig.Mode.EMBEDDED,
+                    builder -> builder.<String, String>table("in")
+                            .mapValues(order -> order + ":" + calls.incrementAndGet())
+                            .join(
+                                    builder.<String, String>table("customers"),
+                                    (String order) -> order.split(":")[0],
+                                    (order, name) -> name),
+                    "statestore.cache.max.bytes",
+                    0));
+
+            assertThat(calls.get()).isBetween(4, 10);
         }
     }
 

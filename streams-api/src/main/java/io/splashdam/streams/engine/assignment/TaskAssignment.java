@@ -1,7 +1,9 @@
 package io.splashdam.streams.engine.assignment;
 
 import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -79,14 +81,20 @@ public final class TaskAssignment {
         // The number of members that may have one task more than the others.
         int larger = total % loads.size();
         Set<TaskId> unassigned = new TreeSet<>(tasks);
+        Map<Integer, Long> sizes = bySubTopology(tasks);
+        List<TaskId> released = new ArrayList<>();
         for (MemberLoad memberLoad : loads.values()) {
-            for (TaskId task : inOrderOfKeeping(unassigned, memberLoad.member.owned())) {
-                if (load.apply(memberLoad) < least || load.apply(memberLoad) == least && larger > 0) {
-                    larger -= load.apply(memberLoad) == least ? 1 : 0;
-                    assign(task, memberLoad);
-                    unassigned.remove(task);
-                }
+            Set<TaskId> kept = new TreeSet<>(unassigned);
+            kept.retainAll(memberLoad.member.owned());
+            int before = load.apply(memberLoad);
+            while (kept.size() > Math.max(0, least + (larger > 0 ? 1 : 0) - before)) {
+                TaskId task = toRelease(kept, released, sizes);
+                kept.remove(task);
+                released.add(task);
             }
+            larger -= before <= least && before + kept.size() > least ? 1 : 0;
+            kept.forEach(task -> assign(task, memberLoad));
+            unassigned.removeAll(kept);
         }
         for (TaskId task : unassigned) {
             int most = larger > 0 ? least : least - 1;
@@ -103,22 +111,25 @@ public final class TaskAssignment {
     }
 
     /**
-     * Returns the tasks that a member owns, so that each prefix has about the same part of every sub-topology. One
-     * sub-topology often has most of the work, so a new member must get some of its tasks.
+     * Returns a task of the sub-topology of which a member has the largest part, and others have released the least.
+     * One sub-topology often has most of the work, so a new member must get some of its tasks.
      */
-    private static List<TaskId> inOrderOfKeeping(Set<TaskId> tasks, Set<TaskId> owned) {
-        Map<TaskId, Double> places = new TreeMap<>();
-        for (List<TaskId> peers : tasks.stream()
-                .filter(owned::contains)
-                .collect(Collectors.groupingBy(TaskId::subtopology))
-                .values()) {
-            for (int i = 0; i < peers.size(); i++) {
-                places.put(peers.get(i), (i + 0.5) / peers.size());
-            }
-        }
-        return places.keySet().stream()
-                .sorted(Comparator.comparing(places::get))
-                .toList();
+    private static TaskId toRelease(Set<TaskId> kept, List<TaskId> released, Map<Integer, Long> sizes) {
+        return Collections.max(
+                kept,
+                byPartOfSubTopology(kept, sizes)
+                        .thenComparing(byPartOfSubTopology(released, sizes).reversed())
+                        .thenComparing(Comparator.naturalOrder()));
+    }
+
+    private static Comparator<TaskId> byPartOfSubTopology(Collection<TaskId> tasks, Map<Integer, Long> sizes) {
+        Map<Integer, Long> counts = bySubTopology(tasks);
+        return Comparator.comparingDouble(task ->
+                (double) counts.getOrDefault(task.subtopology(), 0L) / sizes.getOrDefault(task.subtopology(), 1L));
+    }
+
+    private static Map<Integer, Long> bySubTopology(Collection<TaskId> tasks) {
+        return tasks.stream().collect(Collectors.groupingBy(TaskId::subtopology, Collectors.counting()));
     }
 
     private @Nullable MemberLoad leastLoaded(TaskId task, Function<MemberLoad, Integer> load, int most) {

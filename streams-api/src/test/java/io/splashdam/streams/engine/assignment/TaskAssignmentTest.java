@@ -107,7 +107,7 @@ class TaskAssignmentTest {
         }
         tasks.addAll(stateful);
         List<Candidate> members = new ArrayList<>();
-        for (int count = 1; count <= 4; count++) {
+        for (int count = 1; count <= 6; count++) {
             members.add(new Candidate("m" + count, "p-m" + count, Set.of(), Map.of()));
             Map<String, TaskAssignment.Share> shares = TaskAssignment.of(tasks, stateful, members, 0, List.of());
             for (TaskAssignment.Share share : shares.values()) {
@@ -115,9 +115,11 @@ class TaskAssignmentTest {
                                 .collect(Collectors.groupingBy(TaskId::subtopology, Collectors.counting()))
                                 .values())
                         .hasSize(4)
-                        .containsOnly(12L / count);
+                        .allSatisfy(size -> assertThat(size).isBetween(12L / members.size(), 12L / members.size() + 1));
             }
-            members = new ArrayList<>(owning(members, shares));
+            List<Candidate> owners = owning(members, shares);
+            members.clear();
+            members.addAll(owners);
         }
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the commands of Splashdam and the tools of Apache Kafka against three nodes. */
 class ClusterToolsIT extends ClusterFixture {
-    /** The build of the server module copies the tools. Their other libraries are those of this JVM and of Kafka's broker. */
+    /** The build of the module tests/kafka copies the tools. Their other libraries are those of this JVM and of Kafka's broker. */
     private static final String TOOLS = String.join(
             File.pathSeparator,
             "../kafka/target/kafka-tools/*",

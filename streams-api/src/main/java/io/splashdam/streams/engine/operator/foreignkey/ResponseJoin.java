@@ -51,14 +51,17 @@ public final class ResponseJoin implements Operator {
         if (!(in.value().get() instanceof SubscriptionResponse response)) {
             throw new IllegalStateException("Expected a response, but found none");
         }
-        Field left = table.findLatest(in.key()).value();
+        TableView.Found found = table.findLatest(in.key());
+        Field left = found.value();
         if (Objects.equals(SubscriptionSender.hash(left, valueSerde, bytes), response.hash())) {
+            sender.get(0).endRetry(in);
             output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
         } else {
             countDropped.run();
+            Row current = in.with(in.key(), left).withTimestamp(Math.max(in.timestampMs(), found.timestampMs()));
             if (!join.isLeft()
                     && response.foreignValue() == null
-                    && !sender.get(0).askAgain(in.withValue(left.get()))) {
+                    && !sender.get(0).askAgain(current)) {
                 output.forward(in.withValue(null));
             }
         }

@@ -9,9 +9,12 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.streams.engine.serde.Codec;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,12 @@ public final class SubscriptionSender implements Operator {
     private final BiFunction<@Nullable Object, Object, @Nullable Object> extractor;
     private final boolean isLeft;
     private final ByteSink bytes = new ByteSink(256);
+
+    /**
+     * The keys that {@link #askAgain} has been called for since their last change or valid response. A value whose
+     * bytes differ with each serialization would otherwise be asked for without end.
+     */
+    private final Set<ByteBuffer> retried = new HashSet<>();
 
     // The topology determines the types. If they do not match, the exception names this operator.
     @SuppressWarnings("unchecked")
@@ -83,6 +92,7 @@ public final class SubscriptionSender implements Operator {
     }
 
     private void inner(Row in, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
+        boolean wasRetried = endRetry(in);
         if (isThere && foreignNow == null) {
             countDropped.run();
         }
@@ -93,6 +103,8 @@ public final class SubscriptionSender implements Operator {
         } else if (foreignBefore != null && !isSame(foreignBefore, foreignNow)) {
             send(in, foreignBefore, Instruction.DELETE_KEY_NO_PROPAGATE);
             send(in, foreignNow, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
+        } else if (wasRetried) {
+            send(in, foreignNow, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
         } else {
             send(in, foreignNow, Instruction.PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE);
         }
@@ -102,10 +114,19 @@ public final class SubscriptionSender implements Operator {
     boolean askAgain(Row current) {
         Object value = current.value().get();
         Object foreignKey = value == null ? null : extractor.apply(current.key().get(), value);
-        if (foreignKey != null) {
+        if (foreignKey != null && retried.add(keyOf(current))) {
             send(current, foreignKey, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
         }
         return foreignKey != null;
+    }
+
+    /** Returns true if the row's key was waiting for the response to {@link #askAgain}. */
+    boolean endRetry(Row row) {
+        return !retried.isEmpty() && retried.remove(keyOf(row));
+    }
+
+    private ByteBuffer keyOf(Row row) {
+        return ByteBuffer.wrap(row.key().toArray(keySerde, bytes));
     }
 
     private boolean isSame(Object before, @Nullable Object now) {
