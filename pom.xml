@@ -134,6 +134,9 @@
     <test.forks>1</test.forks>
     <waiting.test.forks>2</waiting.test.forks>
     <maven.test.skip>false</maven.test.skip>
+    <!-- Failsafe ignores -DskipTests by itself. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <gpg.skip>true</gpg.skip>
     <excluded.groups>soak</excluded.groups>
     <included.groups/>
