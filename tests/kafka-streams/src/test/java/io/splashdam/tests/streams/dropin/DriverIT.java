@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the same compiled programs with the test drivers of both libraries. */
-class TestDriverIT {
+class DriverIT {
     @Test
     void reportsTheSameMetrics() throws Exception {
         List<String> expected = MetricPrograms.sensors();
