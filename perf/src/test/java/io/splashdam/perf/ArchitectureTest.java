@@ -35,4 +35,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.splashdam.broker", "io.splashdam.broker.local..", "io.splashdam.broker.ring..");
+
+    /** There is one harness for topologies, which is the package {@code topology}. */
+    @ArchTest
+    static final ArchRule perfStreamsLeavesRunsToTheDriver = noClasses()
+            .that()
+            .haveSimpleNameStartingWith("StreamsLoad")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.splashdam.broker..", "io.splashdam.streams.embedded");
 }

@@ -16,24 +16,23 @@ final class ApplicationRun {
     private final TopologyHost host;
     private final TopicAccess.Reader reader;
     private final Summary expected;
-    private final boolean hasUpdates;
     private final BooleanSupplier isCancelled;
     private final OutputDigest actual;
     private long firstResultNs;
+    private long longestGapNs;
     private long lastResultNs = System.nanoTime();
 
     ApplicationRun(
             TopologyHost host,
             TopicAccess.Reader reader,
             Summary expected,
-            boolean hasUpdates,
+            OutputDigest actual,
             BooleanSupplier isCancelled) {
         this.host = host;
         this.reader = reader;
         this.expected = expected;
-        this.hasUpdates = hasUpdates;
         this.isCancelled = isCancelled;
-        this.actual = new OutputDigest(hasUpdates);
+        this.actual = actual;
     }
 
     /** Reads the output until the application is running. Returns the {@code System.nanoTime()} of that change. */
@@ -46,6 +45,13 @@ final class ApplicationRun {
         return sinceNs.getAsLong();
     }
 
+    /** Reads the output until it has exactly the expected results. */
+    void awaitCorrect() throws LoadFailure {
+        while (!isCorrect()) {
+            poll((key, value) -> {});
+        }
+    }
+
     /** Reads the available output, and passes it to the observer too. */
     void poll(TopicAccess.Receiver observer) throws LoadFailure {
         long before = actual.records();
@@ -56,6 +62,7 @@ final class ApplicationRun {
         long nowNs = System.nanoTime();
         if (actual.records() > before) {
             firstResultNs = before == 0 ? nowNs : firstResultNs;
+            longestGapNs = before == 0 ? 0 : Math.max(longestGapNs, nowNs - lastResultNs);
             lastResultNs = nowNs;
         }
         if (isCancelled.getAsBoolean()) {
@@ -63,7 +70,7 @@ final class ApplicationRun {
         }
         // This throws an exception if the application has failed.
         host.runningSinceNs();
-        if (!hasUpdates && actual.records() >= expected.results() && !isCorrect()) {
+        if (!actual.hasUpdates() && actual.records() >= expected.results() && !isCorrect()) {
             throw mismatch("the output is wrong");
         }
         if (nowNs - lastResultNs > TimeUnit.SECONDS.toNanos(MAX_SILENCE_S)) {
@@ -93,6 +100,11 @@ final class ApplicationRun {
         return new LoadFailure(
                 problem + ": expected " + expected.results() + " results, but found " + found.results() + contents,
                 null);
+    }
+
+    /** Returns the longest time between two outputs that became visible one after the other. */
+    double longestGapMs() {
+        return longestGapNs / 1e6;
     }
 
     long outputs() {

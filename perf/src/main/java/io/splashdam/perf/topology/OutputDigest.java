@@ -1,5 +1,6 @@
 package io.splashdam.perf.topology;
 
+import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.Job;
 import io.splashdam.perf.workload.LastCounts;
 import java.util.zip.CRC32C;
@@ -14,15 +15,25 @@ final class OutputDigest {
     private static final long LOWER_HALF = 0xffffffffL;
 
     private final @Nullable LastCounts hashesByKey;
+
+    /** Replaces {@link #hashesByKey} for numbered keys, of which there are millions. It needs a tenth of the memory. */
+    private final int[] hashesByNumber;
+
     private final CRC32C checksum = new CRC32C();
     private long records;
 
-    /** The upper half is the sum of the hashes, and the lower half the number of results. Not used for updates. */
+    /** The upper half is the sum of the hashes, and the lower half the number of results. */
     private long sum;
 
     /** @param hasUpdates true if a record replaces the previous one with its key */
     OutputDigest(boolean hasUpdates) {
-        this.hashesByKey = hasUpdates ? new LastCounts() : null;
+        this(hasUpdates, 0);
+    }
+
+    /** @param numberedKeys see {@link Job#numberedKeys} */
+    OutputDigest(boolean hasUpdates, int numberedKeys) {
+        this.hashesByKey = hasUpdates && numberedKeys == 0 ? new LastCounts() : null;
+        this.hashesByNumber = new int[hasUpdates ? numberedKeys : 0];
     }
 
     /** Holds the number of results, and the sum of their hashes. */
@@ -38,7 +49,12 @@ final class OutputDigest {
     void add(byte[] key, byte @Nullable [] value) {
         records++;
         long keyHash = LastCounts.hash(key, 0, key.length);
-        if (hashesByKey == null) {
+        if (hashesByNumber.length > 0) {
+            int number = Inputs.numberOf(key, 0, key.length);
+            long summand = value == null ? 0 : summand(keyHash, value);
+            sum += summand - (hashesByNumber[number] == 0 ? 0 : (long) hashesByNumber[number] << 32 | 1);
+            hashesByNumber[number] = (int) (summand >>> 32);
+        } else if (hashesByKey == null) {
             sum += summand(keyHash, value);
         } else {
             hashesByKey.put(keyHash, value == null ? 0 : summand(keyHash, value));
@@ -53,7 +69,12 @@ final class OutputDigest {
         }
         long hash = (keyHash ^ checksum.getValue()) * MULTIPLIER;
         hash = (hash ^ hash >>> 32) * MULTIPLIER;
-        return (hash & ~LOWER_HALF) | 1;
+        // The upper half is never 0, which stands for a missing result.
+        return (hash & ~LOWER_HALF) | 1L << 32 | 1;
+    }
+
+    boolean hasUpdates() {
+        return hashesByKey != null || hashesByNumber.length > 0;
     }
 
     /** Returns the number of records, including those that were replaced. */

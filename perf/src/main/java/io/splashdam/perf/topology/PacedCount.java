@@ -22,6 +22,11 @@ public record PacedCount(double ratePerSecond, long warmUpRecords, long measured
     private static final long MAX_US = 120_000_000;
     private static final byte[] VALUE = {'v'};
 
+    /** Returns an empty histogram for the latencies in microseconds. */
+    public static Histogram newHistogram() {
+        return new Histogram(MAX_US, 3);
+    }
+
     Job job() {
         return new WorkloadJob(Workload.COUNT, records(), 0);
     }
@@ -39,9 +44,8 @@ public record PacedCount(double ratePerSecond, long warmUpRecords, long measured
         return digest.summary();
     }
 
-    /** Sends the records on another thread, and reads their results. Returns the latencies in microseconds. */
-    Histogram measure(TopicAccess.Writer writer, ApplicationRun run) throws LoadFailure {
-        var us = new Histogram(MAX_US, 3);
+    /** Sends the records on another thread, and reads their results. Records the latencies in microseconds. */
+    void measure(TopicAccess.Writer writer, ApplicationRun run, Histogram us) throws LoadFailure {
         var pace = new Pace(System.nanoTime(), ratePerSecond);
         var isStopped = new AtomicBoolean();
         CompletableFuture<Void> sender = CompletableFuture.runAsync(
@@ -59,13 +63,16 @@ public record PacedCount(double ratePerSecond, long warmUpRecords, long measured
             isStopped.set(true);
             sender.join();
         }
-        return us;
     }
 
     private void send(TopicAccess.Writer writer, Pace pace, AtomicBoolean isStopped) {
         for (long index = 0; index < records() && !isStopped.get(); index++) {
-            PreciseWait.until(pace.dueNs(index, 0));
+            if (pace.dueNs(index, 0) > System.nanoTime()) {
+                writer.sendOpenBatches();
+                PreciseWait.until(pace.dueNs(index, 0));
+            }
             writer.append(0, System.currentTimeMillis(), Inputs.key(index), VALUE);
         }
+        writer.sendOpenBatches();
     }
 }

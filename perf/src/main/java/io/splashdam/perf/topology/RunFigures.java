@@ -19,7 +19,18 @@ public record RunFigures(
         double firstResultMs,
         long applicationCpuNs,
         long brokerCpuNs,
-        long residentBytes) {
+        long residentBytes,
+        Processing processing) {
+
+    /**
+     * Holds the figures from {@link TopologyHost#runningSinceNs} until the output was correct for the first time. They
+     * include neither the start of the application nor the wait for its last commit.
+     *
+     * @param startMs from the start of the application until this period began
+     * @param cpuNs CPU time of the application's process
+     * @param longestGapMs longest time between two outputs that became visible one after the other
+     */
+    public record Processing(double startMs, double seconds, long cpuNs, double longestGapMs) {}
 
     /** Returns the processing rate. */
     public double inputsPerS() {

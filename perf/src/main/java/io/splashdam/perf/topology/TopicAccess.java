@@ -16,7 +16,7 @@ public interface TopicAccess {
     /**
      * Opens a writer. It partitions by key as Kafka's clients do.
      *
-     * @param isBatched true waits for full batches, and false sends each record at once
+     * @param isBatched true waits for full batches, and false sends records as soon as possible
      */
     Writer writer(List<String> topics, boolean isBatched);
 
@@ -31,6 +31,9 @@ public interface TopicAccess {
 
     /** Appends records. Used by one thread at a time. */
     interface Writer extends InputReceiver, AutoCloseable {
+        /** Sends the appended records without blocking, if the writer has no thread of its own that does so. */
+        default void sendOpenBatches() {}
+
         /** Blocks until all records are acknowledged, and throws an exception if one was rejected. */
         @Override
         void close();
@@ -50,7 +53,7 @@ public interface TopicAccess {
 
     /** Receives the records of a reader. */
     interface Receiver {
-        /** Receives one record. A missing key is passed as an empty one. */
+        /** Receives one record, whose arrays are valid only during the call. A missing key is passed as an empty one. */
         void accept(byte[] key, byte @Nullable [] value);
     }
 }

@@ -44,39 +44,55 @@ public final class TopologyDriver implements AutoCloseable {
     public RunFigures throughput(Job job, TopologyHost host) throws LoadFailure {
         List<String> inputs = fill(job);
         Summary results = expected.computeIfAbsent(job, Summary::expectedOf);
+        var actual = new OutputDigest(job.emitsUpdates(), job.numberedKeys());
         String id = newApplicationId(job);
         RunFigures figures;
         try (TopicAccess.Reader reader = createOutput(id)) {
-            var run = new ApplicationRun(host, reader, results, job.emitsUpdates(), () -> isCancelled);
-            figures = measure(run, job, host, id, inputs);
-            run.finish();
+            var run = new ApplicationRun(host, reader, results, actual, () -> isCancelled);
+            figures = measure(run, job, host, id, inputs, run::awaitCorrect);
         }
         topics.deleteAll(id + "-");
         return figures;
     }
 
-    private RunFigures measure(ApplicationRun run, Job job, TopologyHost host, String id, List<String> inputs)
+    /** Blocks until the output of a running application is correct. */
+    private interface Completion {
+        void await() throws LoadFailure;
+    }
+
+    private RunFigures measure(
+            ApplicationRun run, Job job, TopologyHost host, String id, List<String> inputs, Completion completion)
             throws LoadFailure {
         long applicationBeforeNs = host.usage().cpuNs();
         long brokerBeforeNs = brokerCpuNs.getAsLong();
         long startNs = System.nanoTime();
         host.start(job, id, inputs, output(id));
         long runningNs = run.awaitRunning();
-        long endNs;
-        do {
+        long runningCpuNs = host.usage().cpuNs();
+        completion.await();
+        long endNs = System.nanoTime();
+        var processing = new RunFigures.Processing(
+                (runningNs - startNs) / 1e6,
+                (endNs - runningNs) / 1e9,
+                host.usage().cpuNs() - runningCpuNs,
+                run.longestGapMs());
+        // A result such as a maximum can be right before all of the input has been read.
+        while (!run.isCorrect() || !topics.hasCommittedAll(id, inputs)) {
             run.poll((key, value) -> {});
             endNs = System.nanoTime();
-            // A result such as a maximum can be right before all of the input has been read.
-        } while (!run.isCorrect() || !topics.hasCommittedAll(id, inputs));
+        }
         ProcessFigures application = host.usage();
-        return new RunFigures(
+        var figures = new RunFigures(
                 job.records(),
                 run.outputs(),
                 (endNs - runningNs) / 1e9,
                 (run.firstResultNs().orElse(endNs) - startNs) / 1e6,
                 application.cpuNs() - applicationBeforeNs,
                 brokerCpuNs.getAsLong() - brokerBeforeNs,
-                application.residentBytes());
+                application.residentBytes(),
+                processing);
+        run.finish();
+        return figures;
     }
 
     /** Creates and fills the input topics of a job, unless a previous run has done so. */
@@ -104,23 +120,20 @@ public final class TopologyDriver implements AutoCloseable {
         return inputs;
     }
 
-    /** Measures the time from when each record is due until its count has been read, in microseconds. */
-    public Histogram latency(PacedCount count, TopologyHost host) throws LoadFailure {
+    /** Records the time from when each record is due until its count has been read, in microseconds. */
+    public RunFigures latency(PacedCount count, TopologyHost host, Histogram us) throws LoadFailure {
         Job job = count.job();
         String id = newApplicationId(job);
         List<String> inputs = List.of(id + "-in");
         topics.create(inputs.get(0));
-        Histogram us;
+        RunFigures figures;
         try (TopicAccess.Reader reader = createOutput(id);
                 TopicAccess.Writer writer = topics.writer(inputs, false)) {
-            var run = new ApplicationRun(host, reader, count.expected(), false, () -> isCancelled);
-            host.start(job, id, inputs, output(id));
-            run.awaitRunning();
-            us = count.measure(writer, run);
-            run.finish();
+            var run = new ApplicationRun(host, reader, count.expected(), new OutputDigest(false), () -> isCancelled);
+            figures = measure(run, job, host, id, inputs, () -> count.measure(writer, run, us));
         }
         topics.deleteAll(id + "-");
-        return us;
+        return figures;
     }
 
     private String newApplicationId(Job job) {

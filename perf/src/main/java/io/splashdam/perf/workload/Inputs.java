@@ -38,7 +38,7 @@ public final class Inputs {
     }
 
     /** Returns the names of the input topics. They contain the number of records. */
-    public static List<String> topics(Workload workload, long records) {
+    static List<String> topics(Workload workload, long records) {
         return switch (workload) {
             case WORDCOUNT -> List.of("perf-lines-" + records);
             case MAP, COUNT, WINDOW, SESSIONS -> List.of("perf-keyed-" + records);
@@ -48,20 +48,11 @@ public final class Inputs {
         };
     }
 
-    /** Returns the number of records for one topic. */
-    public static long count(Workload workload, int topic, long records) {
-        return switch (workload) {
-            case STREAMJOIN -> topic == 0 ? (records + 1) / 2 : records / 2;
-            case TABLEJOIN -> topic == 0 ? records : rows(records);
-            default -> records;
-        };
-    }
-
     /**
      * Returns the number of keys of the large state workload. Each key first occurs once, in a scattered order; the
      * remaining records have random keys.
      */
-    public static long keysOfLargeState(long records) {
+    static long keysOfLargeState(long records) {
         return records * 5 / 6;
     }
 
@@ -74,8 +65,8 @@ public final class Inputs {
         return number;
     }
 
-    /** Returns the number of table rows for the table join. */
-    private static long rows(long records) {
+    /** Returns the number of keys of the keyed input, which is also the number of rows for the table join. */
+    static long rows(long records) {
         return Math.min(KEYS, records);
     }
 

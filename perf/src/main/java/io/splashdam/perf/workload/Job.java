@@ -25,6 +25,11 @@ public interface Job {
     /** Returns true if an output record replaces the previous one with its key. A null value then deletes the key. */
     boolean emitsUpdates();
 
+    /** Returns n if the keys of all results are {@link Inputs#key} of numbers below n, and otherwise 0. */
+    default int numberedKeys() {
+        return 0;
+    }
+
     /** Computes the final results in memory, without a streams library, and passes on the key and value of each. */
     void computeResults(BiConsumer<byte[], byte[]> results);
 }

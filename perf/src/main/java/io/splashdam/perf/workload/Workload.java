@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Defines a topology together with the expected sum of its output. The topologies also run on Kafka Streams, so they
@@ -31,7 +29,8 @@ public enum Workload {
     WORDCOUNT {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.counted(sources.plain(0).flatMapValues(line -> Arrays.asList(line.split(" ", -1))))
+            sources.stream(0)
+                    .flatMapValues(line -> Arrays.asList(line.split(" ", -1)))
                     .groupBy((key, word) -> word, Grouped.with(TEXT, TEXT))
                     .count()
                     .toStream()
@@ -48,7 +47,7 @@ public enum Workload {
     MAP {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.probed(0)
+            sources.stream(0)
                     .filter((key, value) -> (value.charAt(0) & 1) == 0)
                     .map((key, value) -> KeyValue.pair(key, value.toUpperCase(Locale.ROOT)))
                     .to(output, Produced.with(TEXT, TEXT));
@@ -60,7 +59,7 @@ public enum Workload {
         }
 
         @Override
-        public boolean emitsCounts() {
+        boolean emitsCounts() {
             return false;
         }
     },
@@ -69,7 +68,7 @@ public enum Workload {
     COUNT {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.probed(0)
+            sources.stream(0)
                     .groupByKey(Grouped.with(TEXT, TEXT))
                     .count()
                     .toStream()
@@ -89,7 +88,7 @@ public enum Workload {
     WINDOW {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.probed(0)
+            sources.stream(0)
                     .groupByKey(Grouped.with(TEXT, TEXT))
                     .windowedBy(TimeWindows.ofSizeWithNoGrace(WINDOW_SIZE))
                     .count()
@@ -106,17 +105,12 @@ public enum Workload {
     SESSIONS {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.probed(0)
+            sources.stream(0)
                     .groupByKey(Grouped.with(TEXT, TEXT))
                     .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(SESSION_GAP))
                     .count()
                     .toStream()
                     .to(output, Produced.with(WindowedSerdes.sessionWindowedSerdeFrom(String.class), Serdes.Long()));
-        }
-
-        @Override
-        public boolean retracts() {
-            return true;
         }
     },
 
@@ -124,7 +118,7 @@ public enum Workload {
     TABLEJOIN {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.probed(0)
+            sources.stream(0)
                     .leftJoin(
                             sources.builder().table(sources.topics().get(1), Consumed.with(TEXT, TEXT)),
                             (value, row) -> row == null ? NOT_FOUND + value : value + row,
@@ -133,7 +127,7 @@ public enum Workload {
         }
 
         @Override
-        public boolean emitsCounts() {
+        boolean emitsCounts() {
             return false;
         }
     },
@@ -142,9 +136,9 @@ public enum Workload {
     STREAMJOIN {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.probed(0)
+            sources.stream(0)
                     .join(
-                            sources.probed(1),
+                            sources.stream(1),
                             (left, right) -> left + right,
                             JoinWindows.ofTimeDifferenceWithNoGrace(JOIN_DIFFERENCE),
                             StreamJoined.with(TEXT, TEXT, TEXT))
@@ -157,7 +151,7 @@ public enum Workload {
         }
 
         @Override
-        public boolean emitsCounts() {
+        boolean emitsCounts() {
             return false;
         }
     };
@@ -165,10 +159,10 @@ public enum Workload {
     private static final Serde<String> TEXT = Serdes.String();
     static final Duration WINDOW_SIZE = Duration.ofSeconds(10);
     private static final Duration JOIN_DIFFERENCE = Duration.ofSeconds(5);
-    private static final Duration SESSION_GAP = Duration.ofSeconds(5);
+    static final Duration SESSION_GAP = Duration.ofSeconds(5);
 
     /** The first character of an output value whose join partner was not found, which is an error. */
-    public static final char NOT_FOUND = '-';
+    private static final char NOT_FOUND = '-';
 
     abstract void build(SourceStreams sources, String output);
 
@@ -178,13 +172,8 @@ public enum Workload {
     }
 
     /** Returns true if each output contains a count, which replaces the previous count of its key. */
-    public boolean emitsCounts() {
+    boolean emitsCounts() {
         return true;
-    }
-
-    /** Returns true if an output may retract an earlier one. The sum can then exceed the target for a moment. */
-    public boolean retracts() {
-        return false;
     }
 
     /** Returns a number of inputs that takes several seconds to process. */
@@ -192,33 +181,17 @@ public enum Workload {
         return this == WORDCOUNT ? 2_000_000 : 6_000_000;
     }
 
-    /**
-     * Builds the topology for the given input and output topics.
-     *
-     * @param passed counts the records that reach the measured operator; null to omit the counter
-     */
-    public Topology topology(List<String> inputs, String output, @Nullable LongAdder passed) {
+    /** Builds the topology for the given input and output topics. */
+    public Topology topology(List<String> inputs, String output) {
         StreamsBuilder builder = new StreamsBuilder();
-        build(new SourceStreams(builder, inputs, passed), output);
+        build(new SourceStreams(builder, inputs), output);
         return builder.build();
     }
 
     /** The input streams of a topology. */
-    record SourceStreams(
-            StreamsBuilder builder,
-            List<String> topics,
-            @Nullable LongAdder passed) {
-        KStream<String, String> plain(int topic) {
+    record SourceStreams(StreamsBuilder builder, List<String> topics) {
+        KStream<String, String> stream(int topic) {
             return builder.stream(topics.get(topic), Consumed.with(TEXT, TEXT));
-        }
-
-        KStream<String, String> probed(int topic) {
-            return counted(plain(topic));
-        }
-
-        KStream<String, String> counted(KStream<String, String> stream) {
-            LongAdder counter = passed;
-            return counter == null ? stream : stream.peek((key, value) -> counter.increment());
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Combines a workload with an input, and computes its exact results. Sessions are not supported. */
+/** Combines a workload with an input, and computes its exact results. */
 public record WorkloadJob(Workload workload, long records, long seed) implements Job {
     @Override
     public String name() {
@@ -31,7 +31,7 @@ public record WorkloadJob(Workload workload, long records, long seed) implements
 
     @Override
     public Topology topology(List<String> inputs, String output) {
-        return workload.topology(inputs, output, null);
+        return workload.topology(inputs, output);
     }
 
     @Override
@@ -40,37 +40,83 @@ public record WorkloadJob(Workload workload, long records, long seed) implements
     }
 
     @Override
-    public void computeResults(BiConsumer<byte[], byte[]> results) {
-        Map<ByteBuffer, Long> counts = new HashMap<>();
-        generate(
-                switch (workload) {
-                    case WORDCOUNT -> (topic, timestampMs, key, line) -> countWords(line, counts);
-                    case COUNT, LARGESTATE ->
-                        (topic, timestampMs, key, value) -> counts.merge(wrap(key), 1L, Long::sum);
-                    case WINDOW ->
-                        (topic, timestampMs, key, value) -> counts.merge(windowed(key, timestampMs), 1L, Long::sum);
-                    case MAP ->
-                        (topic, timestampMs, key, value) -> map(wrap(key).array(), value, results);
-                    case TABLEJOIN -> tableJoin(results);
-                    case STREAMJOIN -> streamJoin(results);
-                    default -> throw new IllegalStateException("Expected a workload with a reference, but got " + this);
-                });
-        counts.forEach((key, count) -> results.accept(
-                key.array(), ByteBuffer.allocate(Long.BYTES).putLong(count).array()));
+    public int numberedKeys() {
+        return workload == Workload.LARGESTATE ? (int) Inputs.keysOfLargeState(records) : 0;
     }
 
-    private static void countWords(byte[] line, Map<ByteBuffer, Long> counts) {
-        for (String word : new String(line, StandardCharsets.UTF_8).split(" ", -1)) {
-            counts.merge(wrap(word.getBytes(StandardCharsets.UTF_8)), 1L, Long::sum);
+    /** Holds little in memory, because the resident memory of this process may be measured afterwards. */
+    @Override
+    public void computeResults(BiConsumer<byte[], byte[]> results) {
+        switch (workload) {
+            case WORDCOUNT -> countWords(results);
+            case COUNT -> countKeys(Inputs.rows(records), results);
+            case LARGESTATE -> countKeys(numberedKeys(), results);
+            case WINDOW, SESSIONS -> countWindows(results);
+            case MAP ->
+                generate((topic, timestampMs, key, value) -> map(wrap(key).array(), value, results));
+            case TABLEJOIN -> generate(tableJoin(results));
+            case STREAMJOIN -> generate(streamJoin(results));
         }
     }
 
-    /** Returns the key followed by the start of its window, which is the format of Kafka's windowed serde. */
-    private static ByteBuffer windowed(byte @Nullable [] key, long timestampMs) {
-        long startMs = timestampMs - timestampMs % Workload.WINDOW_SIZE.toMillis();
-        return wrap(concat(
-                wrap(key).array(),
-                ByteBuffer.allocate(Long.BYTES).putLong(startMs).array()));
+    private void countWords(BiConsumer<byte[], byte[]> results) {
+        Map<String, Long> counts = new HashMap<>();
+        generate((topic, timestampMs, key, line) -> {
+            for (String word : new String(line, StandardCharsets.UTF_8).split(" ", -1)) {
+                counts.merge(word, 1L, Long::sum);
+            }
+        });
+        counts.forEach((word, count) -> results.accept(word.getBytes(StandardCharsets.UTF_8), bytes(count)));
+    }
+
+    private void countKeys(long keys, BiConsumer<byte[], byte[]> results) {
+        int[] counts = new int[(int) keys];
+        generate((topic, timestampMs, key, value) ->
+                counts[Inputs.numberOf(Objects.requireNonNull(key), 0, key.length)]++);
+        for (int number = 0; number < counts.length; number++) {
+            if (counts[number] > 0) {
+                results.accept(Inputs.key(number), bytes(counts[number]));
+            }
+        }
+    }
+
+    /** The records of one key in one window or session. */
+    private record Window(long firstMs, long lastMs, long count) {}
+
+    /** Timestamps only grow, so only the last window of a key can get more records. */
+    private void countWindows(BiConsumer<byte[], byte[]> results) {
+        Map<ByteBuffer, Window> lastWindows = new HashMap<>();
+        BiConsumer<ByteBuffer, Window> emit =
+                (key, window) -> results.accept(windowedKey(key.array(), window), bytes(window.count()));
+        generate((topic, timestampMs, key, value) -> {
+            Window last = lastWindows.get(wrap(key));
+            if (last != null && contains(last, timestampMs)) {
+                lastWindows.put(wrap(key), new Window(last.firstMs(), timestampMs, last.count() + 1));
+                return;
+            }
+            if (last != null) {
+                emit.accept(wrap(key), last);
+            }
+            lastWindows.put(wrap(key), new Window(timestampMs, timestampMs, 1));
+        });
+        lastWindows.forEach(emit);
+    }
+
+    private boolean contains(Window window, long timestampMs) {
+        return workload == Workload.SESSIONS
+                ? timestampMs - window.lastMs() <= Workload.SESSION_GAP.toMillis()
+                : windowStartMs(timestampMs) == windowStartMs(window.firstMs());
+    }
+
+    /** Returns a key in the format of Kafka's windowed serdes. */
+    private byte[] windowedKey(byte[] key, Window window) {
+        return workload == Workload.SESSIONS
+                ? concat(key, concat(bytes(window.lastMs()), bytes(window.firstMs())))
+                : concat(key, bytes(windowStartMs(window.firstMs())));
+    }
+
+    private static long windowStartMs(long timestampMs) {
+        return timestampMs - timestampMs % Workload.WINDOW_SIZE.toMillis();
     }
 
     private static void map(byte[] key, byte[] value, BiConsumer<byte[], byte[]> results) {
@@ -102,6 +148,10 @@ public record WorkloadJob(Workload workload, long records, long seed) implements
                 results.accept(wrap(key).array(), concat(Objects.requireNonNull(lefts.remove(wrap(key))), value));
             }
         };
+    }
+
+    private static byte[] bytes(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
     private static ByteBuffer wrap(byte @Nullable [] key) {

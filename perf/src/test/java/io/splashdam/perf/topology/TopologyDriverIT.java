@@ -45,7 +45,7 @@ class TopologyDriverIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"WORDCOUNT", "MAP", "WINDOW", "TABLEJOIN", "STREAMJOIN"})
+    @EnumSource
     void workloadsHaveTheResultsOfTheirReference(Workload workload) throws LoadFailure {
         RunFigures figures = driver.throughput(new WorkloadJob(workload, 300, 1), host);
 
@@ -71,8 +71,11 @@ class TopologyDriverIT {
 
     @Test
     void latenciesAreRecordedAfterTheWarmUp() throws LoadFailure {
-        assertThat(driver.latency(new PacedCount(5_000, 50, 200), host).getTotalCount())
-                .isEqualTo(200);
+        var us = PacedCount.newHistogram();
+
+        driver.latency(new PacedCount(5_000, 50, 200), host, us);
+
+        assertThat(us.getTotalCount()).isEqualTo(200);
     }
 
     private record WithOtherResults(Job job, Job other) implements Job {

@@ -51,7 +51,11 @@ record CountLatencyWorkload(PacedCount count, Job backlog, Applications applicat
     public Turn prepare(Side side) throws IOException {
         String input =
                 String.format(Locale.ROOT, "%,d records at %,.0f/s", count.measuredRecords(), count.ratePerSecond());
-        return applications.turn(side, input, (driver, host) -> figures(driver.latency(count, host)));
+        return applications.turn(side, input, (driver, host) -> {
+            Histogram us = PacedCount.newHistogram();
+            driver.latency(count, host, us);
+            return figures(us);
+        });
     }
 
     private static Map<Metric, Double> figures(Histogram us) {

@@ -10,17 +10,25 @@ import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
 import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a broker and applications in this process. Owned by one thread. */
 public final class EmbeddedEngine implements AutoCloseable {
+    private static final long STATE_POLL_NS = 1_000_000;
+
     private final Splashdam splashdam;
     private final Path stateDirectory;
+    private long lastStateBytes;
 
     /** Opens the broker. */
     public EmbeddedEngine(Path directory, Map<String, String> brokerSettings) {
@@ -38,9 +46,23 @@ public final class EmbeddedEngine implements AutoCloseable {
         return new Host(applicationSettings);
     }
 
+    /** Returns the size of the stores on disk that the last application had before it was stopped. */
+    long lastStateBytes() {
+        return lastStateBytes;
+    }
+
     @Override
     public void close() {
         splashdam.close();
+    }
+
+    /** Returns the size of a directory, or 0 if files were deleted during the calculation. */
+    private static long bytesIn(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        } catch (IOException | UncheckedIOException e) {
+            return 0;
+        }
     }
 
     private final class Host implements TopologyHost {
@@ -68,6 +90,10 @@ public final class EmbeddedEngine implements AutoCloseable {
                 }
             });
             app.start();
+            // The driver reads the CPU time next, and would notice the change of the state too late.
+            while (app.state() == State.REBALANCING && runningSinceNs.isEmpty()) {
+                LockSupport.parkNanos(STATE_POLL_NS);
+            }
         }
 
         @Override
@@ -86,6 +112,7 @@ public final class EmbeddedEngine implements AutoCloseable {
 
         @Override
         public void stop() {
+            lastStateBytes = bytesIn(stateDirectory.resolve(settings.get("application.id")));
             close();
         }
 

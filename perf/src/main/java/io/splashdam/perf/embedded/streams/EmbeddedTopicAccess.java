@@ -6,18 +6,18 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordView;
 import io.splashdam.perf.topology.TopicAccess;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the topics of a broker in this process. */
 final class EmbeddedTopicAccess implements TopicAccess {
     private static final int POLL_BYTES = 1 << 20;
-    private static final byte[] NO_KEY = {};
+    private static final byte[] EMPTY = {};
 
     private final LocalClient client;
 
@@ -33,13 +33,20 @@ final class EmbeddedTopicAccess implements TopicAccess {
     @Override
     public Writer writer(List<String> topics, boolean isBatched) {
         return new FillerWriter(
-                topics.stream().map(topic -> new TopicFiller(client, topic)).toList(), isBatched);
+                topics.stream().map(topic -> new TopicFiller(client, topic)).toList());
     }
 
     @Override
     public Reader reader(String topic) {
         return new PartitionsReader(IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> client.reader(topic, partition, 0))
+                .toList());
+    }
+
+    /** Opens a reader that returns only the records that are appended from now on. */
+    Reader readerAtEnd(String topic) {
+        return new PartitionsReader(IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> client.reader(topic, partition, client.endOffset(topic, partition)))
                 .toList());
     }
 
@@ -62,13 +69,15 @@ final class EmbeddedTopicAccess implements TopicAccess {
                 .forEach(client::deleteTopic);
     }
 
-    private record FillerWriter(List<TopicFiller> fillers, boolean isBatched) implements Writer {
+    private record FillerWriter(List<TopicFiller> fillers) implements Writer {
         @Override
         public void append(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {
             fillers.get(topic).append(timestampMs, key, value);
-            if (!isBatched) {
-                fillers.get(topic).flush();
-            }
+        }
+
+        @Override
+        public void sendOpenBatches() {
+            fillers.forEach(TopicFiller::flush);
         }
 
         @Override
@@ -81,6 +90,8 @@ final class EmbeddedTopicAccess implements TopicAccess {
         private final List<LocalReader> readers;
         private final BatchView batch = new BatchView();
         private final RecordCursor cursor = new RecordCursor();
+        private byte[] key = EMPTY;
+        private byte[] value = EMPTY;
 
         PartitionsReader(List<LocalReader> readers) {
             this.readers = readers;
@@ -101,11 +112,26 @@ final class EmbeddedTopicAccess implements TopicAccess {
                 if (!batch.isControl()) {
                     cursor.open(batch);
                     while (cursor.next()) {
-                        byte[] key = Objects.requireNonNullElse(cursor.record().keyCopy(), NO_KEY);
-                        receiver.accept(key, cursor.record().valueCopy());
+                        pass(cursor.record(), receiver);
                     }
                 }
             }
+        }
+
+        private void pass(RecordView record, Receiver receiver) {
+            key = copy(record.buffer(), record.keyPosition(), record.keyBytes(), key);
+            value = copy(record.buffer(), record.valuePosition(), record.valueBytes(), value);
+            receiver.accept(key, record.hasValue() ? value : null);
+        }
+
+        /** Reuses the previous array if it has the right length, because garbage would count as the application's. */
+        private static byte[] copy(ByteBuffer buffer, int position, int length, byte[] previous) {
+            if (length <= 0) {
+                return EMPTY;
+            }
+            byte[] bytes = previous.length == length ? previous : new byte[length];
+            buffer.get(position, bytes);
+            return bytes;
         }
 
         @Override

@@ -3,7 +3,9 @@ package io.splashdam.perf.embedded.streams;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.perf.measure.ProcessFigures;
+import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.perf.workload.Inputs;
+import io.splashdam.perf.workload.LastCounts;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.State;
@@ -11,6 +13,7 @@ import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.processor.StateRestoreListener;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,7 +35,7 @@ import org.apache.kafka.common.TopicPartition;
  * </pre>
  */
 final class RestartedProgram {
-    static final int PARTITIONS = 6;
+    static final int PARTITIONS = TopicAccess.PARTITIONS;
     private static final String INPUT = "restart-in";
     private static final String OUTPUT = "restart-out";
     private static final byte[] VALUE = "v".getBytes(StandardCharsets.UTF_8);
@@ -40,11 +43,11 @@ final class RestartedProgram {
 
     private final LocalClient client;
     private final StreamsApp app;
+    private final LastCounts counts = new LastCounts();
 
     private RestartedProgram(Splashdam splashdam, AppConfig config) {
         this.client = splashdam.client();
-        this.app =
-                new StreamsApp(Workload.COUNT.topology(List.of(INPUT), OUTPUT, null), config, Embedded.on(splashdam));
+        this.app = new StreamsApp(Workload.COUNT.topology(List.of(INPUT), OUTPUT), config, Embedded.on(splashdam));
         app.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
             public void onRestoreStart(TopicPartition changelog, String store, long from, long to, String reason) {
@@ -94,10 +97,8 @@ final class RestartedProgram {
         }
         app.start();
         print("running");
-        try (var check = OutputCheck.ofAll(client, OUTPUT, Workload.COUNT, keys)) {
-            while (!check.isComplete()) {
-                check.poll(POLL_MS, timestampMs -> {});
-            }
+        try (var reader = new EmbeddedTopicAccess(client).reader(OUTPUT)) {
+            readCounts(reader, keys, keys);
         }
         print("counted");
         new CountDownLatch(1).await();
@@ -105,7 +106,7 @@ final class RestartedProgram {
 
     /** Sends a new key to each partition, whose count must be 1, and one old key, whose count must be 2. */
     private void countProbes() {
-        try (var check = OutputCheck.ofNew(client, OUTPUT, Workload.COUNT, PARTITIONS + 2)) {
+        try (var reader = new EmbeddedTopicAccess(client).readerAtEnd(OUTPUT)) {
             try (var fill = new TopicFiller(client, INPUT)) {
                 for (int partition = 0; partition < PARTITIONS; partition++) {
                     fill.append(0, probe(partition), VALUE);
@@ -118,17 +119,27 @@ final class RestartedProgram {
                 }
             });
             app.start();
-            while (check.records() == 0) {
-                check.poll(POLL_MS, timestampMs -> {});
-            }
+            readCounts(reader, 1, PARTITIONS + 2);
             print("first");
-            while (!check.isComplete()) {
-                check.poll(POLL_MS, timestampMs -> {});
-            }
+            readCounts(reader, PARTITIONS + 2, PARTITIONS + 2);
             print("all");
         }
         System.out.println("rss " + ProcessFigures.ofThisProcess().residentBytes());
         Runtime.getRuntime().halt(0);
+    }
+
+    /** Reads the output until the last counts of all keys add up to at least {@code min}. */
+    private void readCounts(TopicAccess.Reader reader, long min, long max) {
+        while (counts.sum() < min) {
+            reader.poll(
+                    POLL_MS,
+                    (key, value) -> counts.put(
+                            LastCounts.hash(key, 0, key.length),
+                            value == null ? 0 : ByteBuffer.wrap(value).getLong()));
+        }
+        if (counts.sum() > max) {
+            throw new IllegalStateException("Expected counts that add up to " + max + ", but found " + counts.sum());
+        }
     }
 
     private static byte[] probe(int partition) {

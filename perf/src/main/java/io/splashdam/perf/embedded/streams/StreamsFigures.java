@@ -11,7 +11,7 @@ import java.util.List;
  * @param records number of input records
  * @param outputs number of output records
  * @param startMs from {@code start()} until the application is running
- * @param seconds from then until a reader of the output has accounted for every input
+ * @param seconds from then until a reader of the output has found exactly the expected results
  * @param cpuSPerMillion CPU seconds per million inputs of this process, which contains the broker, the application and
  *     the output check
  * @param p50Us latency of a record from when it was due until it was visible in the output; 0 if not measured. The same

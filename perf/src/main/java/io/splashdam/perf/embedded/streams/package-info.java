@@ -1,8 +1,9 @@
 /**
- * Measures topologies on a broker in this process: throughput in inputs per second, and latency.
+ * Runs topologies on a broker in this process.
  *
  * <pre>
- *   Inputs ─► log ─► Workload's topology ─► log ─► OutputCheck: the measurement ends when every input is accounted for
+ *   perf streams, perf nexmark ─► TopologyDriver ─► EmbeddedEngine, which provides its topics and its host
+ *   perf scale ─► SteppedApplication        perf restart ─► RestartLoad ─► RestartedProgram in a child process
  * </pre>
  *
  * Everything belongs to the thread that runs the measurement.
