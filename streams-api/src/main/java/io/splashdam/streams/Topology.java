@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.dsl.Arguments;
+import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.processor.ProcessorOperator;

@@ -6,7 +6,7 @@ import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.topology.ConnectorRef;
+import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;

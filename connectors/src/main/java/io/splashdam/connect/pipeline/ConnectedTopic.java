@@ -4,7 +4,7 @@ import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.streams.engine.topology.ConnectorRef;
+import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.topology.ConnectorRef;
+import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.streams.engine.topology.ConnectorRef;
+import io.splashdam.streams.kstream.ConnectorRef;
 
 /**
  * Creates endpoints through which a topology reads from external systems: {@code builder.stream(Sources.of("lines",

@@ -1,7 +1,6 @@
 package io.splashdam.streams.kstream;
 
 import io.splashdam.streams.KeyValue;
-import io.splashdam.streams.engine.topology.ConnectorRef;
 import io.splashdam.streams.processor.TopicNameExtractor;
 import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
 import io.splashdam.streams.processor.api.ProcessorSupplier;

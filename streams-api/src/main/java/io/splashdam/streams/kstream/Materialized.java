@@ -1,7 +1,7 @@
 package io.splashdam.streams.kstream;
 
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.engine.dsl.Arguments;
+import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.engine.stores.BuiltInSuppliers;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StateStore;

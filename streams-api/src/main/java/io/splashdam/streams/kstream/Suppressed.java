@@ -1,6 +1,6 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.streams.engine.dsl.Suppression;
+import io.splashdam.streams.kstream.internals.Suppression;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

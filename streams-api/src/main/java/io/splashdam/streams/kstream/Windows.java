@@ -1,6 +1,6 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.streams.engine.dsl.Arguments;
+import io.splashdam.streams.kstream.internals.Arguments;
 import java.time.Duration;
 import java.util.Map;
 

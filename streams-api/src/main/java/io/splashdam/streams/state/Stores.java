@@ -2,12 +2,12 @@ package io.splashdam.streams.state;
 
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.engine.dsl.Arguments;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.streams.engine.stores.BuiltInSuppliers;
 import io.splashdam.streams.engine.stores.HeadersSuppliers;
 import io.splashdam.streams.engine.stores.LruBytesStore;
 import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.streams.kstream.internals.Arguments;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;

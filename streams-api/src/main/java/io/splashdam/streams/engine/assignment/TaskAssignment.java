@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.assignment;
 
 import io.splashdam.streams.processor.TaskId;
+import io.splashdam.streams.processor.assignment.internals.ClientTags;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.dsl;
 
-import static io.splashdam.streams.engine.dsl.Arguments.UNNAMED;
-import static io.splashdam.streams.engine.dsl.Arguments.given;
+import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
+import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.streams.engine.operator.window.SessionAggregate;
 import io.splashdam.streams.engine.time.Emit;

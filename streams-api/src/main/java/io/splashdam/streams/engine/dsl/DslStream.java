@@ -1,7 +1,8 @@
 package io.splashdam.streams.engine.dsl;
 
-import static io.splashdam.streams.engine.dsl.Arguments.UNNAMED;
-import static io.splashdam.streams.engine.dsl.Arguments.given;
+import io.splashdam.streams.kstream.internals.Arguments;
+import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
+import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.async.AsyncOperator;
@@ -16,7 +17,7 @@ import io.splashdam.streams.engine.operator.SelectKey;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.streams.engine.topology.ConnectorRef;
+import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;

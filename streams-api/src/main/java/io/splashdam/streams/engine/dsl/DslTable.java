@@ -1,7 +1,8 @@
 package io.splashdam.streams.engine.dsl;
 
-import static io.splashdam.streams.engine.dsl.Arguments.UNNAMED;
-import static io.splashdam.streams.engine.dsl.Arguments.given;
+import io.splashdam.streams.kstream.internals.Suppression;
+import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
+import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
-import static io.splashdam.streams.engine.dsl.Arguments.given;
+import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.kstream.KTable;

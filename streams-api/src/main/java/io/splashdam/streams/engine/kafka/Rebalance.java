@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.assignment.AssignmentCheck;
 import io.splashdam.streams.engine.assignment.Candidate;
 import io.splashdam.streams.engine.assignment.GroupPlan;
 import io.splashdam.streams.engine.assignment.GroupState;
@@ -13,6 +12,7 @@ import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
 import io.splashdam.streams.processor.assignment.KafkaStreamsAssignment;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
+import io.splashdam.streams.processor.assignment.internals.AssignmentCheck;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

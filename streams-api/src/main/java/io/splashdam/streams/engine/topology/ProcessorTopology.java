@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.TopologyDescription;
+import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 /**
- * The implementations of {@link io.splashdam.streams.kstream.Window}. They are internal in Kafka Streams, but tests
- * of applications often create them. Immutable.
+ * Holds the values behind the interfaces of the DSL, such as windows and suppressions, and the checks of its arguments.
+ * The windows are internal in Kafka Streams, but tests of applications often create them. Immutable.
  */
 @NullMarked
 package io.splashdam.streams.kstream.internals;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.processor.assignment;
 
-import io.splashdam.streams.engine.assignment.AssignmentCheck;
-import io.splashdam.streams.engine.assignment.Placement;
-import io.splashdam.streams.engine.assignment.RackPlacement;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
+import io.splashdam.streams.processor.assignment.internals.AssignmentCheck;
+import io.splashdam.streams.processor.assignment.internals.Placement;
+import io.splashdam.streams.processor.assignment.internals.RackPlacement;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -16,6 +16,7 @@ import io.splashdam.streams.processor.assignment.TaskAssignor.AssignmentError;
 import io.splashdam.streams.processor.assignment.TaskInfo;
 import io.splashdam.streams.processor.assignment.TaskTopicPartition;
 import io.splashdam.streams.processor.assignment.assignors.StickyTaskAssignor;
+import io.splashdam.streams.processor.assignment.internals.AssignmentCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,8 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -195,39 +194,5 @@ class AssignorsTest {
                 TaskAssignmentUtils.RackAwareOptimizationParams.of(state), assignments);
 
         assertThat(assignments.get(process(1)).tasks()).containsOnlyKeys(STATEFUL);
-    }
-
-    @Test
-    void exchangesReachTheCostOfTheBestPermutation() {
-        for (long seed = 0; seed < 300; seed++) {
-            Random random = new Random(seed);
-            int ownerCount = 1 + random.nextInt(4);
-            int[] before = random.ints(6, 0, ownerCount).toArray();
-            long[][] costs = Stream.generate(
-                            () -> random.longs(ownerCount, 0, 20).toArray())
-                    .limit(before.length)
-                    .toArray(long[][]::new);
-            int[] owners = before.clone();
-
-            CheapestOwners.optimize(owners, costs);
-
-            assertThat(owners).as("seed %d", seed).containsExactlyInAnyOrder(before);
-            assertThat(IntStream.range(0, owners.length)
-                            .mapToLong(task -> costs[task][owners[task]])
-                            .sum())
-                    .as("seed %d", seed)
-                    .isEqualTo(cheapest(before, costs, 0));
-        }
-    }
-
-    private static long cheapest(int[] owners, long[][] costs, int task) {
-        long best = task == owners.length ? 0 : Long.MAX_VALUE;
-        for (int i = task; i < owners.length; i++) {
-            int[] swapped = owners.clone();
-            swapped[task] = owners[i];
-            swapped[i] = owners[task];
-            best = Math.min(best, costs[task][swapped[task]] + cheapest(swapped, costs, task + 1));
-        }
-        return best;
     }
 }

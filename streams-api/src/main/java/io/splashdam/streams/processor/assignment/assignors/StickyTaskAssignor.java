@@ -1,6 +1,5 @@
 package io.splashdam.streams.processor.assignment.assignors;
 
-import io.splashdam.streams.engine.assignment.Placement;
 import io.splashdam.streams.processor.assignment.ApplicationState;
 import io.splashdam.streams.processor.assignment.AssignmentConfigs;
 import io.splashdam.streams.processor.assignment.KafkaStreamsAssignment;
@@ -8,6 +7,7 @@ import io.splashdam.streams.processor.assignment.ProcessId;
 import io.splashdam.streams.processor.assignment.TaskAssignmentUtils;
 import io.splashdam.streams.processor.assignment.TaskAssignmentUtils.RackAwareOptimizationParams;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
+import io.splashdam.streams.processor.assignment.internals.Placement;
 import java.time.Instant;
 import java.util.TreeMap;
 

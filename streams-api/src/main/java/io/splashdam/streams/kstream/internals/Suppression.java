@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.dsl;
+package io.splashdam.streams.kstream.internals;
 
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Suppressed;

@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.assignment;
+package io.splashdam.streams.processor.assignment.internals;
 
 import java.util.Collection;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.dsl;
+package io.splashdam.streams.kstream.internals;
 
 import io.splashdam.streams.kstream.Named;
 import java.time.Duration;
@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /** Checks the arguments of the public API. The exceptions have the types that Kafka Streams throws. */
 public final class Arguments {
     /** What an overload without a name passes to the overload with a name, which rejects null. */
-    static final Named UNNAMED = Named.as("unnamed");
+    public static final Named UNNAMED = Named.as("unnamed");
 
     private Arguments() {}
 
     /** Returns the name that the application has given, or null for {@link #UNNAMED}. */
     @SuppressWarnings("ReferenceEquality") // The application may use the same text as a name.
-    static @Nullable Named given(Named named) {
+    public static @Nullable Named given(Named named) {
         return Objects.requireNonNull(named, "named cannot be null") == UNNAMED ? null : named;
     }
 

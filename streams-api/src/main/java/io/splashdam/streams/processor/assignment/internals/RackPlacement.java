@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.assignment;
+package io.splashdam.streams.processor.assignment.internals;
 
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.ApplicationState;

@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.assignment;
+package io.splashdam.streams.processor.assignment.internals;
 
 /**
  * Exchanges tasks between owners until the sum of the costs is minimal. Each owner keeps its number of tasks.
