@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.topology.OffsetReset;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,40 +10,49 @@ public class AutoOffsetReset {
     /** The duration of {@link #byDuration}. It is empty for the other policies. */
     protected final Optional<Duration> duration;
 
-    private final OffsetReset reset;
+    private final Kind kind;
+    private final long durationMs;
 
     @SuppressWarnings("deprecation")
     private final Topology.@Nullable AutoOffsetReset legacy;
 
-    private AutoOffsetReset(OffsetReset reset) {
-        this(reset, Optional.empty(), null);
+    private enum Kind {
+        EARLIEST,
+        LATEST,
+        BY_DURATION,
+        NONE
+    }
+
+    private AutoOffsetReset(Kind kind) {
+        this(kind, Optional.empty(), null);
     }
 
     @SuppressWarnings("deprecation")
-    private AutoOffsetReset(OffsetReset reset, Optional<Duration> duration, Topology.@Nullable AutoOffsetReset legacy) {
-        this.reset = reset;
+    private AutoOffsetReset(Kind kind, Optional<Duration> duration, Topology.@Nullable AutoOffsetReset legacy) {
+        this.kind = kind;
         this.duration = duration;
+        this.durationMs = duration.map(Duration::toMillis).orElse(-1L);
         this.legacy = legacy;
     }
 
     /** Creates a copy. */
     protected AutoOffsetReset(AutoOffsetReset other) {
-        this(other.reset, other.duration, other.legacy);
+        this(other.kind, other.duration, other.legacy);
     }
 
     /** Starts with the oldest record. */
     public static AutoOffsetReset earliest() {
-        return new AutoOffsetReset(OffsetReset.EARLIEST);
+        return new AutoOffsetReset(Kind.EARLIEST);
     }
 
     /** Starts at the log end offset. */
     public static AutoOffsetReset latest() {
-        return new AutoOffsetReset(OffsetReset.LATEST);
+        return new AutoOffsetReset(Kind.LATEST);
     }
 
     /** Refuses to start the application. */
     public static AutoOffsetReset none() {
-        return new AutoOffsetReset(OffsetReset.NONE);
+        return new AutoOffsetReset(Kind.NONE);
     }
 
     /** Starts with the first record that is not older than a duration, which must not be negative (KIP-1106). */
@@ -52,7 +60,7 @@ public class AutoOffsetReset {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("Duration cannot be negative");
         }
-        return new AutoOffsetReset(OffsetReset.byDurationMs(duration.toMillis()), Optional.of(duration), null);
+        return new AutoOffsetReset(Kind.BY_DURATION, Optional.of(duration), null);
     }
 
     /** Converts a deprecated policy. Returns null for null. Kafka Streams does not have this method. */
@@ -61,8 +69,8 @@ public class AutoOffsetReset {
         if (policy == null) {
             return null;
         }
-        OffsetReset reset = policy == Topology.AutoOffsetReset.EARLIEST ? OffsetReset.EARLIEST : OffsetReset.LATEST;
-        return new AutoOffsetReset(reset, Optional.empty(), policy);
+        Kind kind = policy == Topology.AutoOffsetReset.EARLIEST ? Kind.EARLIEST : Kind.LATEST;
+        return new AutoOffsetReset(kind, Optional.empty(), policy);
     }
 
     /** Returns the policy that {@link #of} has converted, or null. Kafka Streams does not have this method. */
@@ -71,18 +79,18 @@ public class AutoOffsetReset {
         return legacy;
     }
 
-    /** Returns the engine's description of this policy. */
-    public OffsetReset reset() {
-        return reset;
+    /** Returns the duration of {@link #byDuration}, or -1 for other policies. Kafka Streams does not have this method. */
+    public long durationMs() {
+        return durationMs;
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof AutoOffsetReset that && Objects.equals(reset, that.reset);
+        return other instanceof AutoOffsetReset that && kind == that.kind && durationMs == that.durationMs;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hashCode(reset);
+        return Objects.hash(kind, durationMs);
     }
 }

@@ -3,7 +3,6 @@ package io.splashdam.streams;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.engine.dsl.DslGlobalTable;
 import io.splashdam.streams.engine.dsl.DslStream;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
@@ -17,16 +16,18 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.stores.AddedStore;
-import io.splashdam.streams.kstream.ConnectorRef;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
 import java.util.Collection;
@@ -181,7 +182,7 @@ public class StreamsBuilder {
                 List.of(topic),
                 keys,
                 values,
-                consumed.resetPolicy(),
+                OffsetReset.of(consumed.resetPolicy()),
                 UserChoices.times(consumed.timestampExtractor())));
         if (!materialized.shape().isExpiring()) {
             graph.addTopicOfTable(store, topic);

@@ -1,16 +1,17 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
@@ -343,7 +344,7 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
                 topicPattern,
                 reading(keyDeserializer),
                 reading(valueDeserializer),
-                offsetReset == null ? null : offsetReset.reset(),
+                OffsetReset.of(offsetReset),
                 UserChoices.times(timestampExtractor),
                 null));
         return this;

@@ -38,32 +38,22 @@ class ArchitectureTest {
     private static final List<String> ENTRY_CLASSES = List.of(
             "AppConfig",
             "Application",
-            "AutoOffsetReset",
-            "Consumed",
-            "EmitStrategy",
             "JsonSerde",
-            "KStream",
             "KafkaStreams",
-            "Materialized",
             "MockProcessorContext",
             "QueryableStoreTypes",
             "SettingRules",
             "SettingTypes",
             "SimpleSerde",
-            "StickyTaskAssignor",
             "Stores",
             "StreamsApp",
             "StreamsBuilder",
             "StreamsConfig",
-            "Suppressed",
-            "TaskAssignmentUtils",
             "TestInputTopic",
             "TestOutputTopic",
-            "TimestampedBytesStore",
             "Topology",
             "TopologyConfig",
-            "TopologyTestDriver",
-            "Windows");
+            "TopologyTestDriver");
 
     /** The layers outside of the API from top to bottom. A package may depend on the packages of lower layers only. */
     private static final List<Set<String>> LAYERS = List.of(

@@ -2,7 +2,6 @@ package io.splashdam.streams.kstream;
 
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
@@ -179,8 +178,8 @@ public class Consumed<K, V> {
     }
 
     /** Returns the offset reset policy, or null for the default. */
-    public @Nullable OffsetReset resetPolicy() {
-        return resetPolicy == null ? null : resetPolicy.reset();
+    public @Nullable AutoOffsetReset resetPolicy() {
+        return resetPolicy;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.splashdam.streams.kstream;
 
-import io.splashdam.streams.engine.time.Emit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +26,11 @@ public interface EmitStrategy {
 
     /** Forwards an update each time the result changes. This is the default. */
     static EmitStrategy onWindowUpdate() {
-        return Emit.ON_WINDOW_UPDATE;
+        return BuiltInEmitStrategy.ON_WINDOW_UPDATE;
     }
 
     /** Forwards the final result once, when the window has closed. */
     static EmitStrategy onWindowClose() {
-        return Emit.ON_WINDOW_CLOSE;
+        return BuiltInEmitStrategy.ON_WINDOW_CLOSE;
     }
 }

@@ -1,9 +1,8 @@
 package io.splashdam.streams.kstream;
 
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.kstream.internals.Arguments;
-import io.splashdam.streams.engine.stores.BuiltInSuppliers;
 import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.state.BuiltInDslStoreSuppliers;
 import io.splashdam.streams.state.DslKeyValueParams;
@@ -18,6 +17,7 @@ import io.splashdam.streams.state.StoreSupplier;
 import io.splashdam.streams.state.VersionedBytesStoreSupplier;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
 import io.splashdam.streams.state.WindowStore;
+import io.splashdam.streams.state.internals.VersionedLayout;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -105,7 +105,7 @@ public class Materialized<K, V, S extends StateStore> {
      */
     public static <K, V> Materialized<K, V, KeyValueStore<Bytes, byte[]>> as(KeyValueBytesStoreSupplier supplier) {
         Materialized<K, V, KeyValueStore<Bytes, byte[]>> created = of(supplier);
-        if (supplier instanceof BuiltInSuppliers.Versioned versioned) {
+        if (supplier instanceof VersionedLayout versioned) {
             created.shape = versioned.shape();
         } else if (supplier instanceof VersionedBytesStoreSupplier) {
             throw new TopologyException("the versioned store " + supplier.name() + " comes from "

@@ -1,6 +1,6 @@
 package io.splashdam.streams.state;
 
-import io.splashdam.streams.engine.stores.typed.StoredValues;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 public interface TimestampedBytesStore {
     /** Returns the value behind the timestamp -1, or null for null. */
     static byte @Nullable [] convertToTimestampedFormat(byte @Nullable [] plainValue) {
-        return StoredValues.withTimestamp(-1, plainValue);
+        return plainValue == null
+                ? null
+                : ByteBuffer.allocate(Long.BYTES + plainValue.length)
+                        .putLong(-1)
+                        .put(plainValue)
+                        .array();
     }
 }

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
 import io.splashdam.streams.engine.stores.AddedStore;
 import io.splashdam.streams.engine.topology.EditableGraph;
+import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
@@ -144,7 +145,7 @@ public final class Graph {
                 pattern,
                 consumed.keySerde(),
                 consumed.valueSerde(),
-                consumed.resetPolicy(),
+                OffsetReset.of(consumed.resetPolicy()),
                 UserChoices.times(consumed.timestampExtractor()),
                 consumed.watermarks());
         SourceNode present = streamSources.get(sameSource);

@@ -5,8 +5,8 @@ import io.splashdam.state.StoreType;
 import io.splashdam.streams.DslStoreFormat;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.StoreTypes;
+import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.errors.TopologyException;
-import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.state.DslKeyValueParams;
 import io.splashdam.streams.state.DslSessionParams;
@@ -31,8 +31,7 @@ public final class MaterializedStores {
     }
 
     /** Returns the specification of a window store with its type and the settings of the changelog. */
-    static StoreSpec ofWindows(
-            Materialized<?, ?, ?> how, StoreSpec spec, long sizeMs, boolean isSliding, EmitStrategy emit) {
+    static StoreSpec ofWindows(Materialized<?, ?, ?> how, StoreSpec spec, long sizeMs, boolean isSliding, Emit emit) {
         Duration retention = Duration.ofMillis(spec.shape().retentionMs());
         return logged(
                 how,
@@ -41,11 +40,17 @@ public final class MaterializedStores {
                         how,
                         DslStoreFormat.TIMESTAMPED,
                         (suppliers, format) -> suppliers.windowStore(new DslWindowParams(
-                                spec.name(), retention, Duration.ofMillis(sizeMs), false, emit, isSliding, format))));
+                                spec.name(),
+                                retention,
+                                Duration.ofMillis(sizeMs),
+                                false,
+                                emit.strategy(),
+                                isSliding,
+                                format))));
     }
 
     /** Returns the specification of a session store with its type and the settings of the changelog. */
-    static StoreSpec ofSessions(Materialized<?, ?, ?> how, StoreSpec spec, EmitStrategy emit) {
+    static StoreSpec ofSessions(Materialized<?, ?, ?> how, StoreSpec spec, Emit emit) {
         Duration retention = Duration.ofMillis(spec.shape().retentionMs());
         return logged(
                 how,
@@ -53,8 +58,8 @@ public final class MaterializedStores {
                 type(
                         how,
                         DslStoreFormat.PLAIN,
-                        (suppliers, format) ->
-                                suppliers.sessionStore(new DslSessionParams(spec.name(), retention, emit, format))));
+                        (suppliers, format) -> suppliers.sessionStore(
+                                new DslSessionParams(spec.name(), retention, emit.strategy(), format))));
     }
 
     /** Returns the type of a key-value store. */

@@ -9,6 +9,7 @@ import io.splashdam.streams.state.StoreSupplier;
 import io.splashdam.streams.state.VersionedBytesStoreSupplier;
 import io.splashdam.streams.state.WindowBytesStoreSupplier;
 import io.splashdam.streams.state.WindowStore;
+import io.splashdam.streams.state.internals.VersionedLayout;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
@@ -64,7 +65,7 @@ public final class BuiltInSuppliers {
     /** Describes a versioned store. */
     public record Versioned(
             String name, long historyRetentionMs, @Nullable Duration segmentInterval)
-            implements VersionedBytesStoreSupplier, BuiltIn {
+            implements VersionedBytesStoreSupplier, VersionedLayout, BuiltIn {
         /** Checks the durations. */
         public Versioned {
             Objects.requireNonNull(name, "name cannot be null");
@@ -93,7 +94,7 @@ public final class BuiltInSuppliers {
             return storage().scope("");
         }
 
-        /** Returns the layout of the store's keys. */
+        @Override
         public StoreShape shape() {
             return segmentInterval == null
                     ? StoreShape.versioned(historyRetentionMs)

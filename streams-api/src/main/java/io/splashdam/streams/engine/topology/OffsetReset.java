@@ -1,7 +1,9 @@
 package io.splashdam.streams.engine.topology;
 
+import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Specifies the position at which a source starts to read a partition for which the application has no committed
@@ -47,6 +49,20 @@ public record OffsetReset(Kind kind, long backMs) {
     /** Starts with the first record whose timestamp is at most {@code backMs} milliseconds before the current time. */
     public static OffsetReset byDurationMs(long backMs) {
         return new OffsetReset(Kind.BY_DURATION, backMs);
+    }
+
+    /** Converts a policy of the API. Returns null for null, which stands for the application's default. */
+    public static @Nullable OffsetReset of(@Nullable AutoOffsetReset policy) {
+        if (policy == null) {
+            return null;
+        }
+        if (policy.durationMs() >= 0) {
+            return byDurationMs(policy.durationMs());
+        }
+        if (AutoOffsetReset.earliest().equals(policy)) {
+            return EARLIEST;
+        }
+        return AutoOffsetReset.latest().equals(policy) ? LATEST : NONE;
     }
 
     /** Returns the policy in words, for error messages. */

@@ -1,4 +1,4 @@
-/** Holds the types of Kafka's package {@code state.internals} that appear in its public API. */
+/** Holds the internal types that the public classes of {@code state} and {@code kstream} refer to. */
 @NullMarked
 package io.splashdam.streams.state.internals;
 
