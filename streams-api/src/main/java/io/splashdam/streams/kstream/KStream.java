@@ -1,5 +1,7 @@
 package io.splashdam.streams.kstream;
 
+import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
+
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.processor.TopicNameExtractor;
 import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
@@ -23,7 +25,9 @@ public interface KStream<K, V> {
      * s.filter((key, value) -> value > 10)
      * }</pre>
      */
-    KStream<K, V> filter(Predicate<? super K, ? super V> predicate);
+    default KStream<K, V> filter(Predicate<? super K, ? super V> predicate) {
+        return filter(predicate, UNNAMED);
+    }
 
     /**
      * Keeps the records for which the predicate is true.
@@ -39,7 +43,9 @@ public interface KStream<K, V> {
      * s.filterNot((key, value) -> value == null)
      * }</pre>
      */
-    KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate);
+    default KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
+        return filterNot(predicate, UNNAMED);
+    }
 
     /**
      * Drops the records for which the predicate is true.
@@ -55,7 +61,9 @@ public interface KStream<K, V> {
      * s.selectKey((id, order) -> order.customer())
      * }</pre>
      */
-    <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector);
+    default <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector) {
+        return selectKey(selector, UNNAMED);
+    }
 
     /**
      * Gives each record a new key.
@@ -71,7 +79,10 @@ public interface KStream<K, V> {
      * s.map((key, value) -> KeyValue.pair(value, key))
      * }</pre>
      */
-    <L, R> KStream<L, R> map(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper);
+    default <L, R> KStream<L, R> map(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper) {
+        return map(mapper, UNNAMED);
+    }
 
     /**
      * Replaces the key and the value of each record.
@@ -88,7 +99,9 @@ public interface KStream<K, V> {
      * s.mapValues(value -> value.length())
      * }</pre>
      */
-    <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper);
+    default <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
+        return mapValues(mapper, UNNAMED);
+    }
 
     /**
      * Replaces the value of each record.
@@ -102,7 +115,9 @@ public interface KStream<K, V> {
      *
      * @param mapper also receives the key, which it must not change
      */
-    <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper);
+    default <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
+        return mapValues(mapper, UNNAMED);
+    }
 
     /**
      * Replaces the value of each record.
@@ -151,9 +166,11 @@ public interface KStream<K, V> {
      * s.flatMap((key, value) -> List.of(KeyValue.pair(value, 1)))
      * }</pre>
      */
-    <L, R> KStream<L, R> flatMap(
+    default <L, R> KStream<L, R> flatMap(
             KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends L, ? extends R>>>
-                    mapper);
+                    mapper) {
+        return flatMap(mapper, UNNAMED);
+    }
 
     /**
      * Replaces each record by any number of records.
@@ -172,7 +189,9 @@ public interface KStream<K, V> {
      * lines.flatMapValues(line -> List.of(line.split(" ")))
      * }</pre>
      */
-    <R> KStream<K, R> flatMapValues(ValueMapper<? super V, ? extends Iterable<? extends R>> mapper);
+    default <R> KStream<K, R> flatMapValues(ValueMapper<? super V, ? extends Iterable<? extends R>> mapper) {
+        return flatMapValues(mapper, UNNAMED);
+    }
 
     /**
      * Replaces each record by any number of records with the same key.
@@ -186,7 +205,10 @@ public interface KStream<K, V> {
      *
      * @param mapper also receives the key, which it must not change
      */
-    <R> KStream<K, R> flatMapValues(ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper);
+    default <R> KStream<K, R> flatMapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper) {
+        return flatMapValues(mapper, UNNAMED);
+    }
 
     /**
      * Replaces each record by any number of records with the same key.
@@ -204,7 +226,9 @@ public interface KStream<K, V> {
      * s.peek((key, value) -> log.info("{}", key))
      * }</pre>
      */
-    KStream<K, V> peek(ForeachAction<? super K, ? super V> action);
+    default KStream<K, V> peek(ForeachAction<? super K, ? super V> action) {
+        return peek(action, UNNAMED);
+    }
 
     /**
      * Calls the action for each record, and forwards the record.
@@ -220,7 +244,9 @@ public interface KStream<K, V> {
      * s.foreach((key, value) -> seen.add(key))
      * }</pre>
      */
-    void foreach(ForeachAction<? super K, ? super V> action);
+    default void foreach(ForeachAction<? super K, ? super V> action) {
+        foreach(action, UNNAMED);
+    }
 
     /**
      * Calls the action for each record, and ends the stream.
@@ -236,7 +262,9 @@ public interface KStream<K, V> {
      * a.merge(b)
      * }</pre>
      */
-    KStream<K, V> merge(KStream<K, V> other);
+    default KStream<K, V> merge(KStream<K, V> other) {
+        return merge(other, UNNAMED);
+    }
 
     /**
      * Returns the records of both streams.
@@ -252,7 +280,9 @@ public interface KStream<K, V> {
      * s.split().branch((key, value) -> value > 10, Branched.as("large")).defaultBranch()
      * }</pre>
      */
-    BranchedKStream<K, V> split();
+    default BranchedKStream<K, V> split() {
+        return split(UNNAMED);
+    }
 
     /**
      * Splits the stream into branches.
@@ -293,7 +323,9 @@ public interface KStream<K, V> {
      * s.repartition()
      * }</pre>
      */
-    KStream<K, V> repartition();
+    default KStream<K, V> repartition() {
+        return repartition(Repartitioned.with(null, null));
+    }
 
     /**
      * Sends each record to the task that owns its key.
@@ -311,8 +343,10 @@ public interface KStream<K, V> {
      *
      * @param stateStoreNames the state stores that it uses, which must have been added
      */
-    <L, R> KStream<L, R> process(
-            ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier, String... stateStoreNames);
+    default <L, R> KStream<L, R> process(
+            ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier, String... stateStoreNames) {
+        return process(supplier, UNNAMED, stateStoreNames);
+    }
 
     /**
      * Passes each record to a processor, which may change its key.
@@ -334,8 +368,10 @@ public interface KStream<K, V> {
      *
      * @param stateStoreNames the state stores that it uses, which must have been added
      */
-    <R> KStream<K, R> processValues(
-            FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier, String... stateStoreNames);
+    default <R> KStream<K, R> processValues(
+            FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier, String... stateStoreNames) {
+        return processValues(supplier, UNNAMED, stateStoreNames);
+    }
 
     /**
      * Passes each record to a processor that keeps its key.
@@ -355,21 +391,27 @@ public interface KStream<K, V> {
      * s.toTable()
      * }</pre>
      */
-    KTable<K, V> toTable();
+    default KTable<K, V> toTable() {
+        return toTable(UNNAMED, Materialized.with(null, null));
+    }
 
     /**
      * Converts the stream to a table.
      *
      * @param named the name of the operator
      */
-    KTable<K, V> toTable(Named named);
+    default KTable<K, V> toTable(Named named) {
+        return toTable(named, Materialized.with(null, null));
+    }
 
     /**
      * Converts the stream to a table.
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    KTable<K, V> toTable(Materialized<K, V, ?> materialized);
+    default KTable<K, V> toTable(Materialized<K, V, ?> materialized) {
+        return toTable(UNNAMED, materialized);
+    }
 
     /**
      * Converts the stream to a table.
@@ -418,7 +460,9 @@ public interface KStream<K, V> {
      * s.to("out")
      * }</pre>
      */
-    void to(String topic);
+    default void to(String topic) {
+        to(topic, Produced.with(null, null));
+    }
 
     /**
      * Passes the records to a sink connector. Kafka Streams does not have this method.
@@ -443,7 +487,9 @@ public interface KStream<K, V> {
      * s.to((key, value, context) -> "out-" + value.kind())
      * }</pre>
      */
-    void to(TopicNameExtractor<K, V> extractor);
+    default void to(TopicNameExtractor<K, V> extractor) {
+        to(extractor, Produced.with(null, null));
+    }
 
     /**
      * Writes each record to the topic that the extractor returns, which must exist.
@@ -459,29 +505,35 @@ public interface KStream<K, V> {
      * clicks.join(views, (click, view) -> click + view, windows)
      * }</pre>
      */
-    <O, R> KStream<K, R> join(
-            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows);
+    default <O, R> KStream<K, R> join(
+            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows) {
+        return join(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
 
     /**
      * Joins the records of two streams that have the same key and close timestamps.
      *
      * @param how the serdes, the names and the stores of the join
      */
-    <O, R> KStream<K, R> join(
+    default <O, R> KStream<K, R> join(
             KStream<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
-            StreamJoined<K, V, O> how);
+            StreamJoined<K, V, O> how) {
+        return join(other, Overloads.withKey(joiner), windows, how);
+    }
 
     /**
      * Joins the records of two streams that have the same key and close timestamps.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <O, R> KStream<K, R> join(
+    default <O, R> KStream<K, R> join(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            JoinWindows windows);
+            JoinWindows windows) {
+        return join(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
 
     /**
      * Joins the records of two streams that have the same key and close timestamps.
@@ -502,29 +554,35 @@ public interface KStream<K, V> {
      * clicks.leftJoin(views, (click, view) -> click + view, windows)
      * }</pre>
      */
-    <O, R> KStream<K, R> leftJoin(
-            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows);
+    default <O, R> KStream<K, R> leftJoin(
+            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows) {
+        return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
 
     /**
      * Joins two streams.
      *
      * @param how the serdes, the names and the stores of the join
      */
-    <O, R> KStream<K, R> leftJoin(
+    default <O, R> KStream<K, R> leftJoin(
             KStream<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
-            StreamJoined<K, V, O> how);
+            StreamJoined<K, V, O> how) {
+        return leftJoin(other, Overloads.withKey(joiner), windows, how);
+    }
 
     /**
      * Joins two streams.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <O, R> KStream<K, R> leftJoin(
+    default <O, R> KStream<K, R> leftJoin(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            JoinWindows windows);
+            JoinWindows windows) {
+        return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
 
     /**
      * Joins two streams.
@@ -545,29 +603,35 @@ public interface KStream<K, V> {
      * clicks.outerJoin(views, (click, view) -> click + view, windows)
      * }</pre>
      */
-    <O, R> KStream<K, R> outerJoin(
-            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows);
+    default <O, R> KStream<K, R> outerJoin(
+            KStream<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, JoinWindows windows) {
+        return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
 
     /**
      * Joins two streams.
      *
      * @param how the serdes, the names and the stores of the join
      */
-    <O, R> KStream<K, R> outerJoin(
+    default <O, R> KStream<K, R> outerJoin(
             KStream<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
             JoinWindows windows,
-            StreamJoined<K, V, O> how);
+            StreamJoined<K, V, O> how) {
+        return outerJoin(other, Overloads.withKey(joiner), windows, how);
+    }
 
     /**
      * Joins two streams.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <O, R> KStream<K, R> outerJoin(
+    default <O, R> KStream<K, R> outerJoin(
             KStream<K, O> other,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            JoinWindows windows);
+            JoinWindows windows) {
+        return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
 
     /**
      * Joins two streams.
@@ -588,23 +652,29 @@ public interface KStream<K, V> {
      * orders.join(customers, (order, customer) -> order + customer)
      * }</pre>
      */
-    <O, R> KStream<K, R> join(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+    default <O, R> KStream<K, R> join(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return join(table, joiner, Joined.with(null, null, null));
+    }
 
     /**
      * Joins each record with the table's current value for its key.
      *
      * @param how the serdes, the name and the grace period of the join
      */
-    <O, R> KStream<K, R> join(
-            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how);
+    default <O, R> KStream<K, R> join(
+            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
+        return join(table, Overloads.withKey(joiner), how);
+    }
 
     /**
      * Joins each record with the table's current value for its key.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <O, R> KStream<K, R> join(
-            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+    default <O, R> KStream<K, R> join(
+            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
+        return join(table, joiner, Joined.with(null, null, null));
+    }
 
     /**
      * Joins each record with the table's current value for its key.
@@ -624,23 +694,29 @@ public interface KStream<K, V> {
      * orders.leftJoin(customers, (order, customer) -> order + customer)
      * }</pre>
      */
-    <O, R> KStream<K, R> leftJoin(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+    default <O, R> KStream<K, R> leftJoin(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, joiner, Joined.with(null, null, null));
+    }
 
     /**
      * Joins each record with the table's current value for its key, or with null.
      *
      * @param how the serdes, the name and the grace period of the join
      */
-    <O, R> KStream<K, R> leftJoin(
-            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how);
+    default <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
+        return leftJoin(table, Overloads.withKey(joiner), how);
+    }
 
     /**
      * Joins each record with the table's current value for its key, or with null.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <O, R> KStream<K, R> leftJoin(
-            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+    default <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, joiner, Joined.with(null, null, null));
+    }
 
     /**
      * Joins each record with the table's current value for its key, or with null.
@@ -661,31 +737,37 @@ public interface KStream<K, V> {
      * orders.join(items, (id, order) -> order.item(), (order, item) -> order + item)
      * }</pre>
      */
-    <L, O, R> KStream<K, R> join(
+    default <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoiner<? super V, ? super O, ? extends R> joiner);
+            ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return join(table, keys, joiner, UNNAMED);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns.
      *
      * @param named the name of the operator
      */
-    <L, O, R> KStream<K, R> join(
+    default <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            Named named);
+            Named named) {
+        return join(table, keys, Overloads.withKey(joiner), named);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <L, O, R> KStream<K, R> join(
+    default <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
+        return join(table, keys, joiner, UNNAMED);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns.
@@ -693,21 +775,25 @@ public interface KStream<K, V> {
      * @param joiner also receives the key, which it must not change
      * @param named the name of the operator
      */
-    <L, O, R> KStream<K, R> join(
+    default <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            Named named);
+            Named named) {
+        return join(table, keys, Overloads.withMappedKey(joiner), named);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns.
      *
      * @param joiner also receives the key of the record and that of the table
      */
-    <L, O, R> KStream<K, R> join(
+    default <L, O, R> KStream<K, R> join(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner);
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner) {
+        return join(table, keys, joiner, UNNAMED);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns.
@@ -728,31 +814,37 @@ public interface KStream<K, V> {
      * orders.leftJoin(items, (id, order) -> order.item(), (order, item) -> order + item)
      * }</pre>
      */
-    <L, O, R> KStream<K, R> leftJoin(
+    default <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoiner<? super V, ? super O, ? extends R> joiner);
+            ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, keys, joiner, UNNAMED);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
      *
      * @param named the name of the operator
      */
-    <L, O, R> KStream<K, R> leftJoin(
+    default <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            Named named);
+            Named named) {
+        return leftJoin(table, keys, Overloads.withKey(joiner), named);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
      *
      * @param joiner also receives the key, which it must not change
      */
-    <L, O, R> KStream<K, R> leftJoin(
+    default <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner);
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, keys, joiner, UNNAMED);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
@@ -760,21 +852,25 @@ public interface KStream<K, V> {
      * @param joiner also receives the key, which it must not change
      * @param named the name of the operator
      */
-    <L, O, R> KStream<K, R> leftJoin(
+    default <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            Named named);
+            Named named) {
+        return leftJoin(table, keys, Overloads.withMappedKey(joiner), named);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns, or with null.
      *
      * @param joiner also receives the key of the record and that of the table
      */
-    <L, O, R> KStream<K, R> leftJoin(
+    default <L, O, R> KStream<K, R> leftJoin(
             GlobalKTable<L, O> table,
             KeyValueMapper<? super K, ? super V, ? extends L> keys,
-            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner);
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(table, keys, joiner, UNNAMED);
+    }
 
     /**
      * Joins each record with the global table's value for the key that {@code keys} returns, or with null.

@@ -1,5 +1,7 @@
 package io.splashdam.streams.kstream;
 
+import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
+
 import io.splashdam.streams.KeyValue;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -19,7 +21,9 @@ public interface KTable<K, V> {
      * counts.toStream().to("counts")
      * }</pre>
      */
-    KStream<K, V> toStream();
+    default KStream<K, V> toStream() {
+        return toStream(UNNAMED);
+    }
 
     /**
      * Returns the table's changes as a stream.
@@ -51,7 +55,9 @@ public interface KTable<K, V> {
      * counts.filter((word, count) -> count > 1)
      * }</pre>
      */
-    KTable<K, V> filter(Predicate<? super K, ? super V> predicate);
+    default KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
+        return filter(predicate, UNNAMED);
+    }
 
     /**
      * Keeps the rows for which the predicate is true.
@@ -65,7 +71,9 @@ public interface KTable<K, V> {
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized);
+    default KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
+        return filter(predicate, UNNAMED, materialized);
+    }
 
     /**
      * Keeps the rows for which the predicate is true.
@@ -82,7 +90,9 @@ public interface KTable<K, V> {
      * counts.filterNot((word, count) -> count == 1)
      * }</pre>
      */
-    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate);
+    default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
+        return filterNot(predicate, UNNAMED);
+    }
 
     /**
      * Drops the rows for which the predicate is true.
@@ -96,7 +106,9 @@ public interface KTable<K, V> {
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized);
+    default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
+        return filterNot(predicate, UNNAMED, materialized);
+    }
 
     /**
      * Drops the rows for which the predicate is true.
@@ -113,21 +125,27 @@ public interface KTable<K, V> {
      * counts.mapValues(count -> "" + count)
      * }</pre>
      */
-    <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper);
+    default <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
+        return mapValues(mapper, UNNAMED);
+    }
 
     /**
      * Replaces each value.
      *
      * @param named the name of the operator
      */
-    <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named);
+    default <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named) {
+        return mapValues(Overloads.withKey(mapper), named);
+    }
 
     /**
      * Replaces each value.
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized);
+    default <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
+        return mapValues(mapper, UNNAMED, materialized);
+    }
 
     /**
      * Replaces each value.
@@ -135,15 +153,19 @@ public interface KTable<K, V> {
      * @param named the name of the operator
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R> KTable<K, R> mapValues(
-            ValueMapper<? super V, ? extends R> mapper, Named named, Materialized<K, R, ?> materialized);
+    default <R> KTable<K, R> mapValues(
+            ValueMapper<? super V, ? extends R> mapper, Named named, Materialized<K, R, ?> materialized) {
+        return mapValues(Overloads.withKey(mapper), named, materialized);
+    }
 
     /**
      * Replaces each value.
      *
      * @param mapper also receives the key, which it must not change
      */
-    <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper);
+    default <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
+        return mapValues(mapper, UNNAMED);
+    }
 
     /**
      * Replaces each value.
@@ -159,8 +181,10 @@ public interface KTable<K, V> {
      * @param mapper also receives the key, which it must not change
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R> KTable<K, R> mapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized);
+    default <R> KTable<K, R> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
+        return mapValues(mapper, UNNAMED, materialized);
+    }
 
     /**
      * Replaces each value.
@@ -184,9 +208,11 @@ public interface KTable<K, V> {
      *
      * @param stateStoreNames the state stores that it uses, which must have been added
      */
-    <R> KTable<K, R> transformValues(
+    default <R> KTable<K, R> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
-            String... stateStoreNames);
+            String... stateStoreNames) {
+        return transformValues(transformerSupplier, UNNAMED, stateStoreNames);
+    }
 
     /**
      * Replaces each value with a transformer, which can use state stores.
@@ -205,10 +231,12 @@ public interface KTable<K, V> {
      * @param materialized the name, serdes and changelog of the result's store
      * @param stateStoreNames the state stores that it uses, which must have been added
      */
-    <R> KTable<K, R> transformValues(
+    default <R> KTable<K, R> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
             Materialized<K, R, ?> materialized,
-            String... stateStoreNames);
+            String... stateStoreNames) {
+        return transformValues(transformerSupplier, materialized, UNNAMED, stateStoreNames);
+    }
 
     /**
      * Replaces each value with a transformer, which can use state stores.
@@ -230,8 +258,10 @@ public interface KTable<K, V> {
      * users.groupBy((id, user) -> KeyValue.pair(user.city(), id))
      * }</pre>
      */
-    <L, R> KGroupedTable<L, R> groupBy(
-            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector);
+    default <L, R> KGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector) {
+        return groupBy(selector, Grouped.with(null, null));
+    }
 
     /**
      * Groups the rows by a new key.
@@ -262,7 +292,9 @@ public interface KTable<K, V> {
      * users.join(cities, (user, city) -> user + city)
      * }</pre>
      */
-    <O, R> KTable<K, R> join(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+    default <O, R> KTable<K, R> join(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return join(other, joiner, UNNAMED);
+    }
 
     /**
      * Joins the rows of both tables that have the same key.
@@ -276,10 +308,12 @@ public interface KTable<K, V> {
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <O, R> KTable<K, R> join(
+    default <O, R> KTable<K, R> join(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return join(other, joiner, UNNAMED, materialized);
+    }
 
     /**
      * Joins the rows of both tables that have the same key.
@@ -300,7 +334,9 @@ public interface KTable<K, V> {
      * users.leftJoin(cities, (user, city) -> user + city)
      * }</pre>
      */
-    <O, R> KTable<K, R> leftJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+    default <O, R> KTable<K, R> leftJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return leftJoin(other, joiner, UNNAMED);
+    }
 
     /**
      * Joins each row with the row of the other table that has the same key, or with null.
@@ -315,10 +351,12 @@ public interface KTable<K, V> {
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <O, R> KTable<K, R> leftJoin(
+    default <O, R> KTable<K, R> leftJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return leftJoin(other, joiner, UNNAMED, materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that has the same key, or with null.
@@ -339,7 +377,9 @@ public interface KTable<K, V> {
      * users.outerJoin(cities, (user, city) -> user + " " + city)
      * }</pre>
      */
-    <O, R> KTable<K, R> outerJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner);
+    default <O, R> KTable<K, R> outerJoin(KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
+        return outerJoin(other, joiner, UNNAMED);
+    }
 
     /**
      * Joins the rows of both tables by key.
@@ -354,10 +394,12 @@ public interface KTable<K, V> {
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <O, R> KTable<K, R> outerJoin(
+    default <O, R> KTable<K, R> outerJoin(
             KTable<K, O> other,
             ValueJoiner<? super V, ? super O, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return outerJoin(other, joiner, UNNAMED, materialized);
+    }
 
     /**
      * Joins the rows of both tables by key.
@@ -379,32 +421,43 @@ public interface KTable<K, V> {
      * orders.join(customers, Order::customer, (order, customer) -> order + customer)
      * }</pre>
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
-            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner) {
+        return join(
+                other,
+                (key, value) -> foreignKey.apply(value),
+                joiner,
+                TableJoined.with(null, null),
+                Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
      *
      * @param how the name and the partitioners of the join
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            TableJoined<K, KO> how);
+            TableJoined<K, KO> how) {
+        return join(other, (key, value) -> foreignKey.apply(value), joiner, how, Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return join(other, (key, value) -> foreignKey.apply(value), joiner, TableJoined.with(null, null), materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
@@ -412,22 +465,26 @@ public interface KTable<K, V> {
      * @param how the name and the partitioners of the join
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
             TableJoined<K, KO> how,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return join(other, (key, value) -> foreignKey.apply(value), joiner, how, materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
      *
      * @param foreignKey receives the key and the value, and returns the foreign key
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
-            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner) {
+        return join(other, foreignKey, joiner, TableJoined.with(null, null), Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
@@ -435,11 +492,13 @@ public interface KTable<K, V> {
      * @param foreignKey receives the key and the value, and returns the foreign key
      * @param how the name and the partitioners of the join
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            TableJoined<K, KO> how);
+            TableJoined<K, KO> how) {
+        return join(other, foreignKey, joiner, how, Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
@@ -447,11 +506,13 @@ public interface KTable<K, V> {
      * @param foreignKey receives the key and the value, and returns the foreign key
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R, KO, VO> KTable<K, R> join(
+    default <R, KO, VO> KTable<K, R> join(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return join(other, foreignKey, joiner, TableJoined.with(null, null), materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to (KIP-213).
@@ -474,32 +535,44 @@ public interface KTable<K, V> {
      * orders.leftJoin(customers, Order::customer, (order, customer) -> order + customer)
      * }</pre>
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
-            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner) {
+        return leftJoin(
+                other,
+                (key, value) -> foreignKey.apply(value),
+                joiner,
+                TableJoined.with(null, null),
+                Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.
      *
      * @param how the name and the partitioners of the join
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            TableJoined<K, KO> how);
+            TableJoined<K, KO> how) {
+        return leftJoin(other, (key, value) -> foreignKey.apply(value), joiner, how, Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.
      *
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return leftJoin(
+                other, (key, value) -> foreignKey.apply(value), joiner, TableJoined.with(null, null), materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.
@@ -507,22 +580,26 @@ public interface KTable<K, V> {
      * @param how the name and the partitioners of the join
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             Function<? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
             TableJoined<K, KO> how,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return leftJoin(other, (key, value) -> foreignKey.apply(value), joiner, how, materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.
      *
      * @param foreignKey receives the key and the value, and returns the foreign key
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
-            ValueJoiner<? super V, ? super VO, ? extends R> joiner);
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner) {
+        return leftJoin(other, foreignKey, joiner, TableJoined.with(null, null), Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.
@@ -530,11 +607,13 @@ public interface KTable<K, V> {
      * @param foreignKey receives the key and the value, and returns the foreign key
      * @param how the name and the partitioners of the join
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            TableJoined<K, KO> how);
+            TableJoined<K, KO> how) {
+        return leftJoin(other, foreignKey, joiner, how, Materialized.with(null, null));
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.
@@ -542,11 +621,13 @@ public interface KTable<K, V> {
      * @param foreignKey receives the key and the value, and returns the foreign key
      * @param materialized the name, serdes and changelog of the result's store
      */
-    <R, KO, VO> KTable<K, R> leftJoin(
+    default <R, KO, VO> KTable<K, R> leftJoin(
             KTable<KO, VO> other,
             BiFunction<? super K, ? super V, ? extends KO> foreignKey,
             ValueJoiner<? super V, ? super VO, ? extends R> joiner,
-            Materialized<K, R, ?> materialized);
+            Materialized<K, R, ?> materialized) {
+        return leftJoin(other, foreignKey, joiner, TableJoined.with(null, null), materialized);
+    }
 
     /**
      * Joins each row with the row of the other table that its foreign key refers to, or with null.

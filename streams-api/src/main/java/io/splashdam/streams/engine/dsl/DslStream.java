@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.kstream.internals.Arguments;
 import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.async.AsyncOperator;
+import io.splashdam.streams.engine.delay.Delay;
 import io.splashdam.streams.engine.operator.Filter;
 import io.splashdam.streams.engine.operator.FlatMap;
 import io.splashdam.streams.engine.operator.FlatMapValues;
@@ -17,7 +17,6 @@ import io.splashdam.streams.engine.operator.SelectKey;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
@@ -25,8 +24,13 @@ import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
 import io.splashdam.streams.kstream.BranchedKStream;
+import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.kstream.ForeachAction;
+import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
@@ -37,11 +41,19 @@ import io.splashdam.streams.kstream.Predicate;
 import io.splashdam.streams.kstream.Printed;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.RetriedKStream;
+import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.ValueJoinerWithKey;
+import io.splashdam.streams.kstream.ValueJoinerWithStreamAndMappedKey;
 import io.splashdam.streams.kstream.ValueMapper;
 import io.splashdam.streams.kstream.ValueMapperWithKey;
+import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.processor.TopicNameExtractor;
 import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,25 +64,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@link KStream} by adding nodes to the graph. Owned by the thread that builds the topology. */
 @SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
-public final class DslStream<K, V> extends WithDelays<K, V> {
+public final class DslStream<K, V> implements KStream<K, V> {
+    final Graph graph;
+    final String node;
+    final @Nullable Serde<K> keySerde;
+    final @Nullable Serde<V> valueSerde;
+    final boolean hasNewKeys;
+    private @Nullable RepartitionNodes repartitioned;
+
     public DslStream(
             Graph graph, String node, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, boolean hasNewKeys) {
-        super(graph, node, keySerde, valueSerde, hasNewKeys);
-    }
-
-    @Override
-    public KStream<K, V> filter(Predicate<? super K, ? super V> predicate) {
-        return filter(predicate, null, true);
+        this.graph = graph;
+        this.node = node;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.hasNewKeys = hasNewKeys;
     }
 
     @Override
     public KStream<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
         return filter(predicate, given(named), true);
-    }
-
-    @Override
-    public KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
-        return filter(predicate, null, false);
     }
 
     @Override
@@ -84,11 +97,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
                 (Predicate<@Nullable Object, @Nullable Object>) (Predicate<?, ?>) predicate;
         String name = add(named, "KSTREAM-FILTER-", Filter.of(test::test, kept));
         return new DslStream<>(graph, name, keySerde, valueSerde, hasNewKeys);
-    }
-
-    @Override
-    public <R> KStream<R, V> selectKey(KeyValueMapper<? super K, ? super V, ? extends R> selector) {
-        return selectKey(selector, UNNAMED);
     }
 
     @Override
@@ -110,12 +118,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public <L, R> KStream<L, R> map(
-            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper) {
-        return map(mapper, UNNAMED);
-    }
-
-    @Override
-    public <L, R> KStream<L, R> map(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> mapper, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (KeyValueMapper<@Nullable Object, @Nullable Object, KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) mapper;
@@ -126,22 +128,10 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     }
 
     @Override
-    public <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
-        return mapValues(mapper, UNNAMED);
-    }
-
-    @Override
     public <R> KStream<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapper<@Nullable Object, @Nullable Object>) (ValueMapper<?, ?>) mapper;
-        String name = add(given(named), "KSTREAM-MAPVALUES-", MapValues.of((key, value) -> map.apply(value), false));
-        graph.merger().addValueChange(name);
-        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
-    }
-
-    @Override
-    public <R> KStream<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
-        return mapValues(mapper, UNNAMED);
+        return changeValues(named, "KSTREAM-MAPVALUES-", MapValues.of((key, value) -> map.apply(value), false));
     }
 
     @Override
@@ -149,9 +139,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapperWithKey<@Nullable Object, @Nullable Object, @Nullable Object>)
                 (ValueMapperWithKey<?, ?, ?>) mapper;
-        String name = add(given(named), "KSTREAM-MAPVALUES-", MapValues.of(map::apply, true));
-        graph.merger().addValueChange(name);
-        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
+        return changeValues(named, "KSTREAM-MAPVALUES-", MapValues.of(map::apply, true));
     }
 
     @Override
@@ -163,16 +151,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     public <R> KStream<K, R> mapAsync(AsyncMapper<? super K, ? super V, ? extends R> mapper, Async how, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var ask = (AsyncMapper<@Nullable Object, @Nullable Object, Object>) (AsyncMapper<?, ?, ?>) mapper;
-        String name = add(given(named), "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, keySerde));
-        graph.merger().addValueChange(name);
-        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
-    }
-
-    @Override
-    public <L, R> KStream<L, R> flatMap(
-            KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends L, ? extends R>>>
-                    mapper) {
-        return flatMap(mapper, UNNAMED);
+        return changeValues(named, "KSTREAM-MAPASYNC-", AsyncOperator.of(ask, how, keySerde));
     }
 
     @Override
@@ -199,25 +178,11 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     }
 
     @Override
-    public <R> KStream<K, R> flatMapValues(ValueMapper<? super V, ? extends Iterable<? extends R>> mapper) {
-        return flatMapValues(mapper, UNNAMED);
-    }
-
-    @Override
     public <R> KStream<K, R> flatMapValues(
             ValueMapper<? super V, ? extends Iterable<? extends R>> mapper, Named named) {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapper<@Nullable Object, Iterable<? extends @Nullable Object>>) (ValueMapper<?, ?>) mapper;
-        String name =
-                add(given(named), "KSTREAM-FLATMAPVALUES-", FlatMapValues.of((key, value) -> map.apply(value), false));
-        graph.merger().addValueChange(name);
-        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
-    }
-
-    @Override
-    public <R> KStream<K, R> flatMapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends R>> mapper) {
-        return flatMapValues(mapper, UNNAMED);
+        return changeValues(named, "KSTREAM-FLATMAPVALUES-", FlatMapValues.of((key, value) -> map.apply(value), false));
     }
 
     @Override
@@ -226,14 +191,7 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Objects.requireNonNull(mapper, "mapper cannot be null");
         var map = (ValueMapperWithKey<@Nullable Object, @Nullable Object, Iterable<? extends @Nullable Object>>)
                 (ValueMapperWithKey<?, ?, ?>) mapper;
-        String name = add(given(named), "KSTREAM-FLATMAPVALUES-", FlatMapValues.of(map::apply, true));
-        graph.merger().addValueChange(name);
-        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
-    }
-
-    @Override
-    public KStream<K, V> peek(ForeachAction<? super K, ? super V> action) {
-        return peek(action, UNNAMED);
+        return changeValues(named, "KSTREAM-FLATMAPVALUES-", FlatMapValues.of(map::apply, true));
     }
 
     @Override
@@ -245,20 +203,10 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     }
 
     @Override
-    public void foreach(ForeachAction<? super K, ? super V> action) {
-        foreach(action, UNNAMED);
-    }
-
-    @Override
     public void foreach(ForeachAction<? super K, ? super V> action, Named named) {
         Objects.requireNonNull(action, "action cannot be null");
         var act = (ForeachAction<@Nullable Object, @Nullable Object>) (ForeachAction<?, ?>) action;
         add(given(named), "KSTREAM-FOREACH-", Peek.of(act::apply));
-    }
-
-    @Override
-    public KStream<K, V> merge(KStream<K, V> other) {
-        return merge(other, UNNAMED);
     }
 
     @Override
@@ -277,16 +225,11 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     }
 
     @Override
-    public BranchedKStream<K, V> split() {
-        return new DslBranches<>(graph, this, node, null);
-    }
-
-    @Override
     public BranchedKStream<K, V> split(Named named) {
         return new DslBranches<>(graph, this, node, given(named));
     }
 
-    /** The same stream, from another node on. */
+    /** Returns a stream with the same serdes that begins at another node. */
     KStream<K, V> at(String otherNode) {
         return new DslStream<>(graph, otherNode, keySerde, valueSerde, hasNewKeys);
     }
@@ -296,11 +239,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
         Objects.requireNonNull(printed, "printed cannot be null");
         var act = (ForeachAction<@Nullable Object, @Nullable Object>) (ForeachAction<?, ?>) printed.action(node);
         add(printed.named(), "KSTREAM-PRINTER-", Peek.of(act::apply));
-    }
-
-    @Override
-    public KStream<K, V> repartition() {
-        return repartition(Repartitioned.with(null, null));
     }
 
     @Override
@@ -327,12 +265,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public <L, R> KStream<L, R> process(
-            ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier, String... stateStoreNames) {
-        return process(supplier, UNNAMED, stateStoreNames);
-    }
-
-    @Override
-    public <L, R> KStream<L, R> process(
             ProcessorSupplier<? super K, ? super V, ? extends L, ? extends R> supplier,
             Named named,
             String... stateStoreNames) {
@@ -348,12 +280,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
 
     @Override
     public <R> KStream<K, R> processValues(
-            FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier, String... stateStoreNames) {
-        return processValues(supplier, UNNAMED, stateStoreNames);
-    }
-
-    @Override
-    public <R> KStream<K, R> processValues(
             FixedKeyProcessorSupplier<? super K, ? super V, ? extends R> supplier,
             Named named,
             String... stateStoreNames) {
@@ -365,21 +291,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
                 name, node, ProcessorOperator.of(wrapped), BuiltInStoreBuilder.storesOf(wrapped), stateStoreNames);
         graph.merger().addProcessor(name, false);
         return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
-    }
-
-    @Override
-    public KTable<K, V> toTable() {
-        return toTable(UNNAMED, Materialized.with(null, null));
-    }
-
-    @Override
-    public KTable<K, V> toTable(Named named) {
-        return toTable(named, Materialized.with(null, null));
-    }
-
-    @Override
-    public KTable<K, V> toTable(Materialized<K, V, ?> materialized) {
-        return toTable(UNNAMED, materialized);
     }
 
     @Override
@@ -428,8 +339,109 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     }
 
     @Override
-    public void to(String topic) {
-        to(topic, Produced.with(null, null));
+    public <O, R> KStream<K, R> join(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how) {
+        return StreamStreamJoins.join(this, other, joiner, windows, how, false, false);
+    }
+
+    @Override
+    public <O, R> KStream<K, R> leftJoin(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how) {
+        return StreamStreamJoins.join(this, other, joiner, windows, how, true, false);
+    }
+
+    @Override
+    public <O, R> KStream<K, R> outerJoin(
+            KStream<K, O> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how) {
+        return StreamStreamJoins.join(this, other, joiner, windows, how, true, true);
+    }
+
+    @Override
+    public <O, R> KStream<K, R> join(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how) {
+        return StreamTableJoins.join(this, DslTable.of(table), joiner, how, false);
+    }
+
+    @Override
+    public <O, R> KStream<K, R> leftJoin(
+            KTable<K, O> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            Joined<K, V, O> how) {
+        return StreamTableJoins.join(this, DslTable.of(table), joiner, how, true);
+    }
+
+    @Override
+    public <L, O, R> KStream<K, R> join(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
+            Named named) {
+        return GlobalTableJoins.join(this, table, keys, joiner, given(named), false);
+    }
+
+    @Override
+    public <L, O, R> KStream<K, R> leftJoin(
+            GlobalKTable<L, O> table,
+            KeyValueMapper<? super K, ? super V, ? extends L> keys,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super L, ? super V, ? super O, ? extends R> joiner,
+            Named named) {
+        return GlobalTableJoins.join(this, table, keys, joiner, given(named), true);
+    }
+
+    /**
+     * Returns the node that has the records of this stream in the partitions of their keys. A join without a name uses
+     * the repartitioning of the previous join.
+     */
+    String keyedForJoin(@Nullable Named join, String suffix, @Nullable Serde<K> keys, @Nullable Serde<V> values) {
+        if (!hasNewKeys) {
+            return node;
+        }
+        RepartitionNodes names = graph.repartitionNames(join != null ? join.name() + suffix : node);
+        if (repartitioned == null || join != null) {
+            repartitioned = graph.requireRepartition(
+                    names, node, keys != null ? keys : keySerde, values != null ? values : valueSerde);
+        }
+        return repartitioned.source();
+    }
+
+    @Override
+    public KStream<K, V> delay(Duration delay, Held<K, V> held) {
+        long delayMs = delay.toMillis();
+        return delay(held, in -> in.timestampMs() + delayMs);
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway"}) // the user's function gets null where the topic has such
+    public KStream<K, V> delayUntil(KeyValueMapper<? super K, ? super V, @Nullable Instant> time, Held<K, V> held) {
+        var when =
+                (KeyValueMapper<@Nullable Object, @Nullable Object, @Nullable Instant>) (KeyValueMapper<?, ?, ?>) time;
+        return delay(held, in -> {
+            Instant due = when.apply(in.key().get(), in.value().get());
+            return due == null ? 0 : due.toEpochMilli();
+        });
+    }
+
+    private KStream<K, V> delay(Held<K, V> held, Delay.DueTimeExtractor due) {
+        Held<K, V> how = held.orElse(keySerde, valueSerde);
+        String name = graph.name(how.named(), "KSTREAM-DELAY-");
+        graph.addHolding(name, node, how, store -> Delay.of(store, how.keySerde(), how.valueSerde(), due));
+        return new DslStream<>(graph, name, how.keySerde(), how.valueSerde(), hasNewKeys);
+    }
+
+    @Override
+    public RetriedKStream<K, V> retry(Retry how, Held<K, V> held) {
+        return new DslRetry<>(graph, node, how, held.orElse(keySerde, valueSerde), hasNewKeys);
     }
 
     @Override
@@ -445,11 +457,6 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
     public void to(String topic, Produced<K, V> produced) {
         Objects.requireNonNull(topic, "topic cannot be null");
         to(topic, null, produced);
-    }
-
-    @Override
-    public void to(TopicNameExtractor<K, V> extractor) {
-        to(extractor, Produced.with(null, null));
     }
 
     @Override
@@ -469,6 +476,12 @@ public final class DslStream<K, V> extends WithDelays<K, V> {
                 produced.valueSerde() != null ? produced.valueSerde() : valueSerde,
                 UserChoices.partitions(produced.streamPartitioner(), keys),
                 topics));
+    }
+
+    private <R> KStream<K, R> changeValues(Named named, String prefix, OperatorFactory operator) {
+        String name = add(given(named), prefix, operator);
+        graph.merger().addValueChange(name);
+        return new DslStream<>(graph, name, keySerde, null, hasNewKeys);
     }
 
     private String add(@Nullable Named named, String prefix, OperatorFactory operator) {

@@ -1,13 +1,12 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.kstream.internals.Suppression;
-import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.Suppress;
 import io.splashdam.streams.engine.operator.table.TableMap;
@@ -28,9 +27,12 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Predicate;
 import io.splashdam.streams.kstream.Suppressed;
-import io.splashdam.streams.kstream.ValueMapper;
+import io.splashdam.streams.kstream.TableJoined;
+import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueMapperWithKey;
 import io.splashdam.streams.kstream.ValueTransformerWithKeySupplier;
+import io.splashdam.streams.kstream.internals.KTableImpl;
+import io.splashdam.streams.kstream.internals.Suppression;
 import java.time.Duration;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -43,7 +45,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@link KTable} by adding nodes to the graph. Owned by the thread that builds the topology. */
 @SuppressWarnings("unchecked") // operators work on objects; the types are those that the user's own functions declare
-final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
+final class DslTable<K, V> extends KTableImpl<K, V> {
+    final Graph graph;
+    final String node;
+    final @Nullable Serde<K> keySerde;
+    final @Nullable Serde<V> valueSerde;
+    final TableOrigin origin;
     private final @Nullable String store;
 
     DslTable(
@@ -53,13 +60,12 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
             @Nullable Serde<V> valueSerde,
             @Nullable String store,
             TableOrigin origin) {
-        super(graph, node, keySerde, valueSerde, origin);
+        this.graph = graph;
+        this.node = node;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
+        this.origin = origin;
         this.store = store;
-    }
-
-    @Override
-    public KStream<K, V> toStream() {
-        return toStream(UNNAMED);
     }
 
     @Override
@@ -80,18 +86,8 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     }
 
     @Override
-    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
-        return filter(predicate, null, null, true);
-    }
-
-    @Override
     public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Named named) {
         return filter(predicate, given(named), null, true);
-    }
-
-    @Override
-    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
-        return filter(predicate, UNNAMED, materialized);
     }
 
     @Override
@@ -102,18 +98,8 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     }
 
     @Override
-    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
-        return filter(predicate, null, null, false);
-    }
-
-    @Override
     public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Named named) {
         return filter(predicate, given(named), null, false);
-    }
-
-    @Override
-    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V, ?> materialized) {
-        return filterNot(predicate, UNNAMED, materialized);
     }
 
     @Override
@@ -140,40 +126,8 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     }
 
     @Override
-    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper) {
-        return mapped(withKey(mapper), null, null);
-    }
-
-    @Override
-    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Named named) {
-        return mapped(withKey(mapper), given(named), null);
-    }
-
-    @Override
-    public <R> KTable<K, R> mapValues(ValueMapper<? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
-        return mapValues(mapper, UNNAMED, materialized);
-    }
-
-    @Override
-    public <R> KTable<K, R> mapValues(
-            ValueMapper<? super V, ? extends R> mapper, Named named, Materialized<K, R, ?> materialized) {
-        return mapValues(withKey(mapper), named, materialized);
-    }
-
-    @Override
-    public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper) {
-        return mapped(mapper, null, null);
-    }
-
-    @Override
     public <R> KTable<K, R> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Named named) {
         return mapped(mapper, given(named), null);
-    }
-
-    @Override
-    public <R> KTable<K, R> mapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends R> mapper, Materialized<K, R, ?> materialized) {
-        return mapValues(mapper, UNNAMED, materialized);
     }
 
     @Override
@@ -183,11 +137,6 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
             Materialized<K, R, ?> materialized) {
         Objects.requireNonNull(materialized, "materialized can't be null");
         return mapped(mapper, given(named), materialized);
-    }
-
-    private static <K, V, R> ValueMapperWithKey<K, V, R> withKey(ValueMapper<? super V, ? extends R> mapper) {
-        Objects.requireNonNull(mapper, "mapper can't be null");
-        return (key, value) -> mapper.apply(value);
     }
 
     private <R> KTable<K, R> mapped(
@@ -242,24 +191,9 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
     @Override
     public <R> KTable<K, R> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
-            String... stateStoreNames) {
-        return transformed(transformerSupplier, null, null, stateStoreNames);
-    }
-
-    @Override
-    public <R> KTable<K, R> transformValues(
-            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
             Named named,
             String... stateStoreNames) {
         return transformed(transformerSupplier, null, given(named), stateStoreNames);
-    }
-
-    @Override
-    public <R> KTable<K, R> transformValues(
-            ValueTransformerWithKeySupplier<? super K, ? super V, ? extends R> transformerSupplier,
-            Materialized<K, R, ?> materialized,
-            String... stateStoreNames) {
-        return transformValues(transformerSupplier, materialized, UNNAMED, stateStoreNames);
     }
 
     @Override
@@ -309,12 +243,6 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
                 values,
                 table.kept().name(),
                 TableOrigin.stored(table.kept(), table.shape(), demand));
-    }
-
-    @Override
-    public <L, R> KGroupedTable<L, R> groupBy(
-            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector) {
-        return groupBy(selector, Grouped.with(null, null));
     }
 
     @Override
@@ -377,6 +305,92 @@ final class DslTable<K, V> extends WithForeignKeyJoins<K, V> {
         TableRequirements demand = new TableRequirements();
         graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan), List.of(kept)));
         return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, demand));
+    }
+
+    @Override
+    public <O, R> KTable<K, R> join(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named) {
+        return TableTableJoins.join(this, other, joiner, TableTableJoin.Kind.INNER, given(named), null);
+    }
+
+    @Override
+    public <O, R> KTable<K, R> join(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named,
+            Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return TableTableJoins.join(this, other, joiner, TableTableJoin.Kind.INNER, given(named), materialized);
+    }
+
+    @Override
+    public <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named) {
+        return TableTableJoins.join(this, other, joiner, TableTableJoin.Kind.LEFT, given(named), null);
+    }
+
+    @Override
+    public <O, R> KTable<K, R> leftJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named,
+            Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return TableTableJoins.join(this, other, joiner, TableTableJoin.Kind.LEFT, given(named), materialized);
+    }
+
+    @Override
+    public <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other, ValueJoiner<? super V, ? super O, ? extends R> joiner, Named named) {
+        return TableTableJoins.join(this, other, joiner, TableTableJoin.Kind.OUTER, given(named), null);
+    }
+
+    @Override
+    public <O, R> KTable<K, R> outerJoin(
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            Named named,
+            Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        return TableTableJoins.join(this, other, joiner, TableTableJoin.Kind.OUTER, given(named), materialized);
+    }
+
+    @Override
+    public <R, KO, VO> KTable<K, R> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized) {
+        return ForeignKeyJoins.join(this, other, foreignKey, joiner, how, materialized, false);
+    }
+
+    @Override
+    public <R, KO, VO> KTable<K, R> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized) {
+        return ForeignKeyJoins.join(this, other, foreignKey, joiner, how, materialized, true);
+    }
+
+    String node() {
+        return node;
+    }
+
+    @Override
+    public @Nullable Serde<K> keySerde() {
+        return keySerde;
+    }
+
+    @Nullable
+    Serde<V> valueSerde() {
+        return valueSerde;
+    }
+
+    TableOrigin origin() {
+        return origin;
     }
 
     @Override

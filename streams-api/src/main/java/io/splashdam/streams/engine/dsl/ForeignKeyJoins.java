@@ -23,6 +23,7 @@ import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.kstream.ValueJoiner;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -52,9 +53,30 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
     private static final RowPartitioner BACK = (topic, row, partitions) ->
             row.value().get() instanceof SubscriptionResponse response ? new int[] {response.primaryPartition()} : null;
 
+    /** Adds a join, and returns its result. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // the user's functions take null where their operator may have none
+    static <K, V, KO, VO, R> KTable<K, R> join(
+            DslTable<K, V> table,
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends R> joiner,
+            TableJoined<K, KO> how,
+            Materialized<K, R, ?> materialized,
+            boolean isLeft) {
+        Objects.requireNonNull(other, "foreignKeyTable can't be null");
+        Objects.requireNonNull(foreignKey, "foreignKeyExtractor can't be null");
+        Objects.requireNonNull(joiner, "joiner can't be null");
+        Objects.requireNonNull(how, "tableJoined can't be null");
+        Objects.requireNonNull(materialized, "materialized can't be null");
+        var extract = (BiFunction<@Nullable Object, Object, @Nullable Object>) (BiFunction<?, ?, ?>) foreignKey;
+        var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
+        return new ForeignKeyJoins<K, V, KO, VO, R>(table.graph, table, DslTable.of(other), extract, join, isLeft)
+                .add(how, materialized);
+    }
+
     /** The numbers of names are used up in Kafka Streams' order. */
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
-    KTable<K, R> add(TableJoined<K, KO> how, Materialized<K, R, ?> materialized) {
+    private KTable<K, R> add(TableJoined<K, KO> how, Materialized<K, R, ?> materialized) {
         Named named = how.named();
         right.origin().sendOldValues(true);
         left.origin().sendOldValues(true);

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
@@ -54,7 +55,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
     private final StreamStreamJoin.Joiner joiner;
 
     @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
-    StreamStreamJoins(
+    private StreamStreamJoins(
             Graph graph,
             JoinWindows windows,
             StreamJoined<K, V1, V2> how,
@@ -71,8 +72,31 @@ final class StreamStreamJoins<K, V1, V2, R> {
         this.joiner = join::apply;
     }
 
-    /** Nodes whose keys are in their partitions; answers the merging one. */
-    String add(String left, String right, StreamSerdes<K, V1> leftSerdes, StreamSerdes<K, V2> rightSerdes) {
+    /** Adds a join, and the repartitionings before it. Returns its result. */
+    static <K, V, O, R> KStream<K, R> join(
+            DslStream<K, V> stream,
+            KStream<K, O> otherStream,
+            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, O> how,
+            boolean isLeftOuter,
+            boolean isRightOuter) {
+        DslStream<K, O> other = DslStream.of(otherStream);
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        Objects.requireNonNull(windows, "windows cannot be null");
+        Objects.requireNonNull(how, "streamJoined cannot be null");
+        Graph graph = stream.graph;
+        StreamStreamJoins<K, V, O, R> join =
+                new StreamStreamJoins<>(graph, windows, how, isLeftOuter, isRightOuter, joiner);
+        String left = stream.keyedForJoin(how.named(), "-left", how.keySerde(), how.valueSerde());
+        String right = other.keyedForJoin(how.named(), "-right", how.keySerde(), how.otherValueSerde());
+        String merge = join.add(left, right, stream, other);
+        return new DslStream<>(
+                graph, merge, how.keySerde() != null ? how.keySerde() : graph.inherited(stream.keySerde), null, false);
+    }
+
+    /** Adds the join behind two nodes whose keys are in their partitions. Returns the node that merges its sides. */
+    private String add(String left, String right, DslStream<K, V1> leftStream, DslStream<K, V2> rightStream) {
         String leftBuffer = graph.name(how.named(), "-this-windowed", "KSTREAM-WINDOWED-");
         String rightBuffer = graph.name(how.named(), "-other-windowed", "KSTREAM-WINDOWED-");
         String leftGenerated = graph.newName(isRightOuter ? OUTER_THIS : JOIN_THIS);
@@ -80,32 +104,24 @@ final class StreamStreamJoins<K, V1, V2, R> {
         String leftSuffix = isRightOuter ? "-outer-this-join" : "-this-join";
         String rightSuffix = isLeftOuter ? "-outer-other-join" : "-other-join";
         String merge = graph.name(how.named(), "-merge", "KSTREAM-MERGE-");
-        Serde<K> keys = how.keySerde() != null ? how.keySerde() : graph.inherited(leftSerdes.key());
+        Serde<K> keys = how.keySerde() != null ? how.keySerde() : graph.inherited(leftStream.keySerde);
         JoinBuffer.Side leftSide = side(
                 how.thisStoreSupplier(),
                 leftGenerated,
                 leftSuffix,
                 keys,
-                how.valueSerde() != null ? how.valueSerde() : graph.inherited(leftSerdes.value()));
+                how.valueSerde() != null ? how.valueSerde() : graph.inherited(leftStream.valueSerde));
         JoinBuffer.Side rightSide = side(
                 how.otherStoreSupplier(),
                 rightGenerated,
                 rightSuffix,
                 keys,
-                how.otherValueSerde() != null ? how.otherValueSerde() : graph.inherited(rightSerdes.value()));
+                how.otherValueSerde() != null ? how.otherValueSerde() : graph.inherited(rightStream.valueSerde));
         String waiting = (isLeftOuter || isRightOuter) && windows.waitsForMatches()
                 ? addWaiting(leftGenerated, keys, leftSide)
                 : null;
-        graph.add(new ProcessorNode(
-                leftBuffer,
-                List.of(left),
-                JoinBuffer.of(leftSide, how.lateTopic() != null),
-                List.of(leftSide.store())));
-        graph.add(new ProcessorNode(
-                rightBuffer,
-                List.of(right),
-                JoinBuffer.of(rightSide, how.lateTopic() != null),
-                List.of(rightSide.store())));
+        addBuffer(leftBuffer, left, leftSide);
+        addBuffer(rightBuffer, right, rightSide);
         addLate(leftBuffer, leftSide);
         addLate(rightBuffer, rightSide);
         String joinThis = how.named() != null ? how.named().name() + leftSuffix : leftGenerated;
@@ -132,6 +148,11 @@ final class StreamStreamJoins<K, V1, V2, R> {
                     Arrays.asList(rightSide.store(), waiting)));
         }
         return merge;
+    }
+
+    private void addBuffer(String name, String parent, JoinBuffer.Side side) {
+        graph.add(new ProcessorNode(
+                name, List.of(parent), JoinBuffer.of(side, how.lateTopic() != null), List.of(side.store())));
     }
 
     /**
@@ -230,8 +251,4 @@ final class StreamStreamJoins<K, V1, V2, R> {
             boolean isLeft, boolean isOuter, JoinBuffer.Side left, JoinBuffer.Side right, @Nullable String waiting) {
         return new StreamStreamJoin.SideConfig(windows, isLeft, isOuter, left, right, waiting, joiner);
     }
-
-    /** The serdes of a stream, which may be unknown. */
-    record StreamSerdes<K, V>(
-            @Nullable Serde<K> key, @Nullable Serde<V> value) {}
 }

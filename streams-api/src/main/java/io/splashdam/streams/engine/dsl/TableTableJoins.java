@@ -10,7 +10,9 @@ import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.ValueJoiner;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,27 @@ import org.jspecify.annotations.Nullable;
 record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K, O> right, TableTableJoin.Join join) {
     private static final String MERGE = "KTABLE-MERGE-";
 
-    KTable<K, R> add(@Nullable Named named, @Nullable Materialized<K, R, ?> materialized) {
+    /** Adds a join, and returns its result. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // the user's function takes null where its operator may have none
+    static <K, V, O, R> KTable<K, R> join(
+            DslTable<K, V> table,
+            KTable<K, O> other,
+            ValueJoiner<? super V, ? super O, ? extends R> joiner,
+            TableTableJoin.Kind kind,
+            @Nullable Named named,
+            @Nullable Materialized<K, R, ?> materialized) {
+        Objects.requireNonNull(other, "other can't be null");
+        Objects.requireNonNull(joiner, "joiner can't be null");
+        var join = (ValueJoiner<@Nullable Object, @Nullable Object, @Nullable Object>) (ValueJoiner<?, ?, ?>) joiner;
+        return new TableTableJoins<K, V, O, R>(
+                        table.graph,
+                        table,
+                        DslTable.of(other),
+                        new TableTableJoin.Join(kind, (key, left, right) -> join.apply(left, right)))
+                .add(named, materialized);
+    }
+
+    private KTable<K, R> add(@Nullable Named named, @Nullable Materialized<K, R, ?> materialized) {
         String store = materialized == null ? null : graph.storeName(materialized.named(), MERGE);
         String merge = graph.name(named, MERGE);
         if (join.kind() != TableTableJoin.Kind.INNER) {

@@ -10,8 +10,6 @@ import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
-import io.splashdam.streams.kstream.KTable;
-import io.splashdam.streams.kstream.ValueJoiner;
 import io.splashdam.streams.kstream.ValueJoinerWithKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,65 +18,14 @@ import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a {@link KStream} that joins it with tables. Owned by the thread that builds. */
-abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
-    WithTableJoins(
-            Graph graph, String node, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, boolean hasNewKeys) {
-        super(graph, node, keySerde, valueSerde, hasNewKeys);
-    }
+/** Adds the nodes of a join of a stream with a table. */
+final class StreamTableJoins {
+    private StreamTableJoins() {}
 
-    @Override
-    public <O, R> KStream<K, R> join(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
-        return join(table, joiner, Joined.with(null, null, null));
-    }
-
-    @Override
-    public <O, R> KStream<K, R> join(
-            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
-        return join(table, withKey(joiner), how);
-    }
-
-    @Override
-    public <O, R> KStream<K, R> join(
-            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
-        return join(table, joiner, Joined.with(null, null, null));
-    }
-
-    @Override
-    public <O, R> KStream<K, R> join(
-            KTable<K, O> table,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            Joined<K, V, O> how) {
-        return joined(DslTable.of(table), joiner, how, false);
-    }
-
-    @Override
-    public <O, R> KStream<K, R> leftJoin(KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner) {
-        return leftJoin(table, joiner, Joined.with(null, null, null));
-    }
-
-    @Override
-    public <O, R> KStream<K, R> leftJoin(
-            KTable<K, O> table, ValueJoiner<? super V, ? super O, ? extends R> joiner, Joined<K, V, O> how) {
-        return leftJoin(table, withKey(joiner), how);
-    }
-
-    @Override
-    public <O, R> KStream<K, R> leftJoin(
-            KTable<K, O> table, ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner) {
-        return leftJoin(table, joiner, Joined.with(null, null, null));
-    }
-
-    @Override
-    public <O, R> KStream<K, R> leftJoin(
-            KTable<K, O> table,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
-            Joined<K, V, O> how) {
-        return joined(DslTable.of(table), joiner, how, true);
-    }
-
-    @SuppressWarnings("NullAway") // the user's function takes null where its operator may have none
-    private <O, R> KStream<K, R> joined(
+    /** Adds a join, and the repartitioning before it. Returns its result. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // the user's function takes null where its operator may have none
+    static <K, V, O, R> KStream<K, R> join(
+            DslStream<K, V> stream,
             DslTable<K, O> table,
             ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
             Joined<K, V, O> how,
@@ -87,8 +34,9 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
         Objects.requireNonNull(how, "joined cannot be null");
         var join = (ValueJoinerWithKey<@Nullable Object, @Nullable Object, @Nullable Object, @Nullable Object>)
                 (ValueJoinerWithKey<?, ?, ?, ?>) joiner;
-        Serde<K> keys = how.keySerde() != null ? how.keySerde() : keySerde;
-        String parent = keyedForJoin(how.named(), "", how.keySerde(), how.valueSerde());
+        Graph graph = stream.graph;
+        Serde<K> keys = how.keySerde() != null ? how.keySerde() : stream.keySerde;
+        String parent = stream.keyedForJoin(how.named(), "", how.keySerde(), how.valueSerde());
         String name = graph.name(how.named(), isLeft ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
         TableView view = table.origin().view();
         OperatorFactory operator = StreamTableJoin.of(view, isLeft, join::apply);
@@ -98,7 +46,7 @@ abstract class WithTableJoins<K, V> extends WithStreamJoins<K, V> {
             GraceBuffer.GraceConfig held = new GraceBuffer.GraceConfig(
                     buffer,
                     keys,
-                    how.valueSerde() != null ? how.valueSerde() : valueSerde,
+                    how.valueSerde() != null ? how.valueSerde() : stream.valueSerde,
                     checkedGraceMs(how.gracePeriod(), table));
             graph.builder()
                     .addStore(
