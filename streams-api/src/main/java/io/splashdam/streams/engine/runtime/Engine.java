@@ -42,7 +42,9 @@ public final class Engine implements AutoCloseable {
     private final StartOffsets startOffsets;
     private final RepartitionPurge repartitionPurge;
 
+    private final TaskWiring wiring;
     private final TaskRunner taskRunner;
+    private final OffsetMetadata offsetMetadata;
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
     private final CommitCycle commitCycle;
     private volatile long unflushedChanges;
@@ -103,8 +105,10 @@ public final class Engine implements AutoCloseable {
         this.taskStores = new TaskStores(taskPlan, config, logClient, stores);
         this.startOffsets = new StartOffsets(topology, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
-        this.taskRunner = new TaskRunner(topology, taskPlan, config, logClient, transaction, stores);
-        this.commitCycle = new CommitCycle(transaction, config::changelogTopic, taskRunner::commitMetadata);
+        this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
+        this.taskRunner = new TaskRunner(topology, config, wiring);
+        this.offsetMetadata = new OffsetMetadata(config.applicationId(), logClient, wiring);
+        this.commitCycle = new CommitCycle(transaction, config::changelogTopic, offsetMetadata::of);
     }
 
     /** Creates all tasks of a group of sub-topologies; see {@link #start(List, IntPredicate)}. */
@@ -128,7 +132,7 @@ public final class Engine implements AutoCloseable {
                 .mapToLong(part -> partitions(part, isAssigned).count())
                 .sum();
         long cacheBytes = taskStores.cacheBytes(statefulTasks);
-        taskRunner.addLocalPartitions(group);
+        wiring.addLocalPartitions(group);
         for (int i = group.size() - 1; i >= 0; i--) {
             SubTopology part = group.get(i);
             taskStores.createChangelogs(part);
@@ -137,20 +141,20 @@ public final class Engine implements AutoCloseable {
         List<Task> upstreamFirst = new ArrayList<>();
         for (SubTopology part : group) {
             partitions(part, isAssigned)
-                    .forEach(partition -> upstreamFirst.add(taskRunner.task(new TaskId(part.id(), partition))));
+                    .forEach(partition -> upstreamFirst.add(wiring.task(new TaskId(part.id(), partition))));
         }
         run(upstreamFirst);
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
-        committed.forEach(taskRunner::onStarted);
+        committed.forEach(wiring::onStarted);
         inputOffsets.onCommitted(committed);
-        taskRunner.resume();
-        startOffsets.checkCommitted(taskRunner.inputs(), committed, taskRunner.tasks());
-        Map<TopicPartition, Long> start = startOffsets.of(taskRunner.inputs(), committed, taskRunner.nowMs());
+        offsetMetadata.resume();
+        startOffsets.checkCommitted(wiring.inputs(), committed, wiring.tasks());
+        Map<TopicPartition, Long> start = startOffsets.of(wiring.inputs(), committed, taskRunner.nowMs());
         if (start.keySet().stream().noneMatch(committed::containsKey)) {
             initialOffsets.putAll(start);
         }
         chosenOffsets.putAll(startOffsets.chosenByTime(start, committed));
-        taskRunner.downstreamTimes().start(start);
+        wiring.downstreamTimes().start(start);
         return start;
     }
 
@@ -164,7 +168,7 @@ public final class Engine implements AutoCloseable {
 
     /** Waits until the workers have ended. Only the records that they have computed can then be processed. */
     public void stopWorkers() {
-        taskRunner.flow().stopWorkers();
+        wiring.flow().stopWorkers();
     }
 
     /**
@@ -175,8 +179,8 @@ public final class Engine implements AutoCloseable {
      */
     void finishWorkers() {
         stopWorkers();
-        long endMs = taskRunner.turn().nowMs() + MAX_FINISH_MS;
-        while (hasNext() && taskRunner.turn().nowMs() < endMs) {
+        long endMs = wiring.turn().nowMs() + MAX_FINISH_MS;
+        while (hasNext() && wiring.turn().nowMs() < endMs) {
             processTurn();
             if (pressure() != CommitSchedule.Pressure.NONE || hasPendingAsyncCalls()) {
                 commit();
@@ -195,15 +199,15 @@ public final class Engine implements AutoCloseable {
         StateStores opened = restored.stores();
         try {
             finishCommit();
-            taskRunner.build(part, restored.id().partition(), opened);
+            wiring.build(part, restored.id().partition(), opened, taskRunner.nowMs());
         } finally {
-            if (opened != null && !taskRunner.has(restored.id())) {
+            if (opened != null && !wiring.has(restored.id())) {
                 opened.close();
             }
         }
-        restored.committed().forEach(taskRunner::onStarted);
+        restored.committed().forEach(wiring::onStarted);
         inputOffsets.onCommitted(restored.committed());
-        taskRunner.resume();
+        offsetMetadata.resume();
         positions.putAll(restored.offsets());
         chosenOffsets.putAll(startOffsets.chosenByTime(restored.offsets(), restored.committed()));
         unflushedChanges += restored.replayed();
@@ -213,9 +217,11 @@ public final class Engine implements AutoCloseable {
     /** Closes and removes a task. It must not have uncommitted work. */
     void remove(TaskId id) {
         finishCommit();
-        Task task = taskRunner.task(id);
+        Task task = wiring.task(id);
         StateStores opened = task.stores();
-        taskRunner.remove(task).forEach(positions::remove);
+        List<TopicPartition> read = wiring.remove(task);
+        offsetMetadata.remove(read);
+        read.forEach(positions::remove);
         chosenOffsets.keySet().retainAll(positions.keySet());
         runByIds();
         if (opened != null) {
@@ -235,11 +241,12 @@ public final class Engine implements AutoCloseable {
      * records of that task from now on, as a test driver does.
      */
     public void addInput(TopicPartition known, String topic) {
-        taskRunner.addInput(known, topic);
+        wiring.addInput(known, topic);
+        taskRunner.setTaskOrder(commitCycle.tasks());
     }
 
     private void runByIds() {
-        run(taskRunner.tasks().stream().sorted(Comparator.comparing(Task::id)).toList());
+        run(wiring.tasks().stream().sorted(Comparator.comparing(Task::id)).toList());
     }
 
     private void run(List<Task> upstreamFirst) {
@@ -284,9 +291,9 @@ public final class Engine implements AutoCloseable {
                         () -> logClient.committedOffsets(config.applicationId()),
                         () -> false);
             }
-            taskRunner.build(part, partition, opened);
+            wiring.build(part, partition, opened, taskRunner.nowMs());
         } catch (RuntimeException e) {
-            if (opened != null && !taskRunner.has(new TaskId(part.id(), partition))) {
+            if (opened != null && !wiring.has(new TaskId(part.id(), partition))) {
                 opened.close();
             }
             throw e;
@@ -296,12 +303,12 @@ public final class Engine implements AutoCloseable {
     /** Adds a copy of a batch to the queue of its partition. */
     public void add(SourceBatch batch) {
         inputOffsets.onRead(batch);
-        taskRunner.flow().add(batch);
+        wiring.flow().add(batch);
     }
 
     /** Returns true if records have been added and not processed. */
     boolean hasQueued() {
-        return taskRunner.flow().hasQueued();
+        return wiring.flow().hasQueued();
     }
 
     /** Returns true if {@link #processTurn} would process a record. */
@@ -333,7 +340,7 @@ public final class Engine implements AutoCloseable {
         while (hasQueued()) {
             if (processTurn() == 0 && hasQueued()) {
                 // The records wait for asynchronous calls or for a worker.
-                taskRunner.turn().await(taskRunner.turn().nowMs() + Math.min(asyncDueInMs(), Turn.DURATION_MS));
+                wiring.turn().await(wiring.turn().nowMs() + Math.min(asyncDueInMs(), Turn.DURATION_MS));
                 forwardAsyncResults();
             }
         }
@@ -419,7 +426,7 @@ public final class Engine implements AutoCloseable {
 
     /** Returns the partitions from which no more records should be read for now, because their queues are full. */
     Set<TopicPartition> partitionsToPause() {
-        return taskRunner.flow().fullPartitions();
+        return wiring.flow().fullPartitions();
     }
 
     /** Returns true if there is something to commit. */
@@ -434,11 +441,11 @@ public final class Engine implements AutoCloseable {
 
     /** Returns whether a limit requires an early commit. */
     CommitSchedule.Pressure pressure() {
-        if (taskRunner.flow().areStoresFull() || commitCycle.tasks().stream().anyMatch(Task::isCommitRequested)) {
+        if (wiring.flow().areStoresFull() || commitCycle.tasks().stream().anyMatch(Task::isCommitRequested)) {
             return CommitSchedule.Pressure.COMMIT;
         }
         boolean isFull = transaction.bufferedBytes() > config.maxCommitBytes()
-                || taskRunner.turn().cacheRoom() <= 0;
+                || wiring.turn().cacheRoom() <= 0;
         return isFull ? CommitSchedule.Pressure.BEGIN_COMMIT : CommitSchedule.Pressure.NONE;
     }
 
@@ -463,10 +470,10 @@ public final class Engine implements AutoCloseable {
      */
     public void beginCommit(Runnable onCompletion) {
         finishCommit();
-        Map<TopicPartition, Long> nextOffsets = taskRunner.flow().nextOffsets();
+        Map<TopicPartition, Long> nextOffsets = wiring.flow().nextOffsets();
         try {
             taskRunner.drainWithWatermarks();
-            taskRunner.turn().flush(commitCycle::flush);
+            wiring.turn().flush(commitCycle::flush);
             boolean hasRead = !nextOffsets.isEmpty();
             if (!hasRead) {
                 nextOffsets.putAll(positions);
@@ -477,7 +484,7 @@ public final class Engine implements AutoCloseable {
             initialOffsets.clear();
             chosenOffsets.forEach(nextOffsets::putIfAbsent);
             chosenOffsets.clear();
-            taskRunner.downstreamTimes().addOffsets(nextOffsets);
+            wiring.downstreamTimes().addOffsets(nextOffsets);
             unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, ProcessingFailure.IN_COMMIT);
@@ -563,7 +570,7 @@ public final class Engine implements AutoCloseable {
 
     /** Returns the sum of {@link #droppedCounts}. */
     long droppedCount() {
-        return taskRunner.droppedCount();
+        return running.values().stream().mapToLong(Task::droppedCount).sum();
     }
 
     /** Commits, and writes the changes that the stores hold on the heap to their backends. */
@@ -613,7 +620,7 @@ public final class Engine implements AutoCloseable {
         commitCycle.abandon();
         transaction.abort();
         try {
-            taskRunner.close();
+            wiring.close();
         } finally {
             transaction.close();
         }

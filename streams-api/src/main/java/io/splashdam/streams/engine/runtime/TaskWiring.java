@@ -1,0 +1,237 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.task.LocalPartition;
+import io.splashdam.streams.engine.task.LocalPartitions;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.task.TaskBuilder;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the tasks of one thread, each connected to the partitions that it reads.
+ *
+ * <p>Owned by the stream thread.
+ */
+final class TaskWiring {
+    private final ProcessorTopology topology;
+    private final TaskPlan taskPlan;
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final Outputs outputs;
+    private final StoreOpener stores;
+    private final RunnerMetrics metrics;
+
+    private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
+    private final LocalPartitions localPartitions = new LocalPartitions();
+    private final Turn turn = new Turn();
+    private final RecordFlow flow;
+    private final Map<TopicPartition, InputQueue> queues;
+    private final Deque<SourceBatch> spareBatches = new ArrayDeque<>();
+    private final DownstreamTimes downstreamTimes = new DownstreamTimes();
+
+    TaskWiring(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            OutputTransaction outputs,
+            StoreOpener stores) {
+        this.topology = topology;
+        this.taskPlan = taskPlan;
+        this.config = config;
+        this.logClient = logClient;
+        this.outputs = outputs;
+        this.stores = stores;
+        this.metrics = new RunnerMetrics(config.metrics());
+        this.flow =
+                new RecordFlow(turn, localPartitions, metrics, () -> outputs.bufferedBytes() > config.maxCommitBytes());
+        this.queues = flow.queues();
+    }
+
+    /**
+     * Creates the in-memory partitions from which the sub-topologies of a group read. Must be called before their tasks
+     * are built.
+     */
+    void addLocalPartitions(List<SubTopology> group) {
+        if (config.exchange() != Exchange.LOCAL) {
+            return;
+        }
+        for (SubTopology part : group) {
+            for (SourceNode source : part.sources()) {
+                source.topics().stream()
+                        .filter(topology::isRepartition)
+                        .forEach(topic -> localPartitions.add(
+                                topic,
+                                config.applicationId() + "-" + topic,
+                                taskPlan.repartitionPartitionCounts().getOrDefault(topic, 0)));
+            }
+        }
+    }
+
+    /** Builds a task. {@code opened} contains its restored stores, or is null if the task has none. */
+    void build(SubTopology part, int partition, @Nullable StateStores opened, long nowMs) {
+        TaskBuilder.Environment environment = new TaskBuilder.Environment(
+                config.applicationId(),
+                outputs,
+                config.serdes(),
+                config.handlers(),
+                config.metrics(),
+                config.isCaching(),
+                config.exchange() == Exchange.LOCAL ? localPartitions : null,
+                this::logTopic,
+                config::changelogTopic,
+                stores::shared,
+                () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
+                nowMs,
+                turn);
+        Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
+        tasks.put(task.id(), task);
+        metrics.add(task, part, this::logTopic);
+        part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, topic)));
+    }
+
+    /** Connects a task to its partition of a topic. A topic may have fewer partitions than another one of the task. */
+    private void connect(Task task, String topic) {
+        int partition = task.id().partition();
+        List<LocalPartition> local = localPartitions.of(topic);
+        if (local != null && partition < local.size()) {
+            local.get(partition).setReader(task.source(topic));
+            downstreamTimes.add(task);
+        } else if (local == null && partition < logClient.partitionCount(logTopic(topic))) {
+            TopicPartition read = new TopicPartition(logTopic(topic), partition);
+            queues.put(read, new InputQueue(read, task, task.source(topic), spareBatches));
+            task.startReading(topic);
+        }
+    }
+
+    /** Records the committed offset from which a partition is read. Partitions that no task reads are ignored. */
+    void onStarted(TopicPartition partition, long nextOffset) {
+        InputQueue queue = queues.get(partition);
+        if (queue != null) {
+            queue.task().position().onStarted(partition, nextOffset);
+        }
+    }
+
+    /** See {@link Engine#addInput}. */
+    void addInput(TopicPartition known, String topic) {
+        Task task = Objects.requireNonNull(queues.get(known)).task();
+        task.addTopic(known.topic(), topic);
+        TopicPartition added = new TopicPartition(topic, known.partition());
+        queues.put(added, new InputQueue(added, task, task.source(topic), spareBatches));
+    }
+
+    /** Returns the name that a topic of the topology has in the log. */
+    String logTopic(String topic) {
+        return config.exchange().topic(topology, config.applicationId(), topic);
+    }
+
+    /** Removes a task without closing it. Returns the partitions that it has read. */
+    List<TopicPartition> remove(Task task) {
+        tasks.remove(task.id());
+        metrics.remove(task);
+        List<TopicPartition> read = queues.entrySet().stream()
+                .filter(queue -> queue.getValue().task() == task)
+                .map(Map.Entry::getKey)
+                .toList();
+        read.forEach(queues::remove);
+        return read;
+    }
+
+    Task task(TaskId id) {
+        Task task = tasks.get(id);
+        if (task == null) {
+            throw new IllegalStateException("Expected task " + id + " to be built, but it is not");
+        }
+        return task;
+    }
+
+    Collection<Task> tasks() {
+        return tasks.values();
+    }
+
+    boolean has(TaskId id) {
+        return tasks.containsKey(id);
+    }
+
+    /** Groups the tasks that exchange records in memory. Each other task is a group of its own. */
+    List<Map<Task, SubTopology>> connected(List<Task> ordered) {
+        List<Map<Task, SubTopology>> all = new ArrayList<>();
+        for (List<SubTopology> group : taskPlan.groups()) {
+            Map<Task, SubTopology> ofGroup = new LinkedHashMap<>();
+            for (SubTopology part : group) {
+                ordered.stream()
+                        .filter(task -> task.id().subtopology() == part.id())
+                        .forEach(task -> ofGroup.put(task, part));
+            }
+            if (group.stream()
+                    .flatMap(part -> part.sinks().stream())
+                    .anyMatch(sink -> localPartitions.of(sink.topic()) != null)) {
+                all.add(ofGroup);
+            } else {
+                ofGroup.forEach((task, part) -> all.add(Map.of(task, part)));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the partitions that the tasks read. */
+    Set<TopicPartition> inputs() {
+        return queues.keySet();
+    }
+
+    DownstreamTimes downstreamTimes() {
+        return downstreamTimes;
+    }
+
+    Map<TopicPartition, InputQueue> queues() {
+        return queues;
+    }
+
+    LocalPartitions localPartitions() {
+        return localPartitions;
+    }
+
+    RecordFlow flow() {
+        return flow;
+    }
+
+    Turn turn() {
+        return turn;
+    }
+
+    RunnerMetrics metrics() {
+        return metrics;
+    }
+
+    /** Closes all tasks, even if closing one of them fails. Throws the first exception. */
+    void close() {
+        flow.stopWorkers();
+        RuntimeException failure = null;
+        for (Task task : tasks.values()) {
+            try {
+                metrics.remove(task);
+                task.close();
+            } catch (RuntimeException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+}
