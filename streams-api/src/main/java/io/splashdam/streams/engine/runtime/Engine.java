@@ -8,19 +8,12 @@ import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks of the sub-topologies that commit together. The engine has no thread and no clock of its own: its
@@ -33,12 +26,10 @@ public final class Engine implements AutoCloseable {
     /** How long the results of workers are processed before the engine closes. They are limited to a fraction of it. */
     private static final long MAX_FINISH_MS = 5_000;
 
-    private final TaskPlan taskPlan;
     private final EngineConfig config;
     private final LogClient logClient;
     private final OutputTransaction transaction;
     private final StoreOpener stores;
-    private final TaskStores taskStores;
     private final StartOffsets startOffsets;
     private final RepartitionPurge repartitionPurge;
 
@@ -47,30 +38,13 @@ public final class Engine implements AutoCloseable {
     private final OffsetMetadata offsetMetadata;
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
     private final CommitCycle commitCycle;
-    private volatile long unflushedChanges;
+    private final CommitOffsets commitOffsets = new CommitOffsets();
+    private final InputOffsets inputOffsets = new InputOffsets();
+    private final StoreFlush storeFlush;
+    private final GroupRestore groupRestore;
+    private volatile RunningTasks running = RunningTasks.of(List.of());
     private boolean hasCommitted;
     private boolean isOutdated;
-    /**
-     * The next offsets of a group member's partitions. Every commit of a member contains at least these, so that the
-     * group coordinator can reject the commit of a former member.
-     */
-    private final Map<TopicPartition, Long> positions = new HashMap<>();
-    /**
-     * The start offsets of a group that has no committed offsets. The first commit contains them, because an
-     * application that has data in its stores but no committed offsets is not allowed to start again.
-     */
-    private final Map<TopicPartition, Long> initialOffsets = new HashMap<>();
-
-    /** Start offsets that the next commit contains, because a new engine would choose later ones and skip records. */
-    private final Map<TopicPartition, Long> chosenOffsets = new HashMap<>();
-
-    /** The changelog positions of the stores when they were last written to their backends. */
-    private volatile Map<TaskId, Long> writtenPositions = Map.of();
-
-    /** The running tasks, for other threads. */
-    private volatile Map<TaskId, Task> running = Map.of();
-
-    private final InputOffsets inputOffsets = new InputOffsets();
 
     /** Creates an engine that obtains its transaction from the log client. */
     public Engine(
@@ -96,19 +70,23 @@ public final class Engine implements AutoCloseable {
             LogClient logClient,
             StoreOpener stores,
             OutputTransaction transaction) {
-
-        this.taskPlan = taskPlan;
         this.config = config;
         this.logClient = logClient;
         this.transaction = transaction;
         this.stores = stores;
-        this.taskStores = new TaskStores(taskPlan, config, logClient, stores);
         this.startOffsets = new StartOffsets(topology, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
         this.taskRunner = new TaskRunner(topology, config, wiring);
         this.offsetMetadata = new OffsetMetadata(config.applicationId(), logClient, wiring);
         this.commitCycle = new CommitCycle(transaction, config::changelogTopic, offsetMetadata::of);
+        this.storeFlush = new StoreFlush(stores);
+        this.groupRestore = new GroupRestore(
+                taskPlan,
+                new TaskStores(taskPlan, config, logClient, stores),
+                wiring,
+                storeFlush,
+                () -> logClient.committedOffsets(config.applicationId()));
     }
 
     /** Creates all tasks of a group of sub-topologies; see {@link #start(List, IntPredicate)}. */
@@ -127,33 +105,14 @@ public final class Engine implements AutoCloseable {
     public Map<TopicPartition, Long> start(List<SubTopology> group, IntPredicate isAssigned) {
         stores.awaitGlobalStores();
         transaction.open();
-        long statefulTasks = group.stream()
-                .filter(part -> !part.stores().isEmpty())
-                .mapToLong(part -> partitions(part, isAssigned).count())
-                .sum();
-        long cacheBytes = taskStores.cacheBytes(statefulTasks);
-        wiring.addLocalPartitions(group);
-        for (int i = group.size() - 1; i >= 0; i--) {
-            SubTopology part = group.get(i);
-            taskStores.createChangelogs(part);
-            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cacheBytes));
-        }
-        List<Task> upstreamFirst = new ArrayList<>();
-        for (SubTopology part : group) {
-            partitions(part, isAssigned)
-                    .forEach(partition -> upstreamFirst.add(wiring.task(new TaskId(part.id(), partition))));
-        }
-        run(upstreamFirst);
+        run(groupRestore.build(group, isAssigned, taskRunner.nowMs()));
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
         committed.forEach(wiring::onStarted);
         inputOffsets.onCommitted(committed);
         offsetMetadata.resume();
         startOffsets.checkCommitted(wiring.inputs(), committed, wiring.tasks());
         Map<TopicPartition, Long> start = startOffsets.of(wiring.inputs(), committed, taskRunner.nowMs());
-        if (start.keySet().stream().noneMatch(committed::containsKey)) {
-            initialOffsets.putAll(start);
-        }
-        chosenOffsets.putAll(startOffsets.chosenByTime(start, committed));
+        commitOffsets.onStarted(start, committed, startOffsets.chosenByTime(start, committed));
         wiring.downstreamTimes().start(start);
         return start;
     }
@@ -208,9 +167,8 @@ public final class Engine implements AutoCloseable {
         restored.committed().forEach(wiring::onStarted);
         inputOffsets.onCommitted(restored.committed());
         offsetMetadata.resume();
-        positions.putAll(restored.offsets());
-        chosenOffsets.putAll(startOffsets.chosenByTime(restored.offsets(), restored.committed()));
-        unflushedChanges += restored.replayed();
+        commitOffsets.onAdded(restored.offsets(), startOffsets.chosenByTime(restored.offsets(), restored.committed()));
+        storeFlush.onChanged(restored.replayed());
         runByIds();
     }
 
@@ -221,8 +179,7 @@ public final class Engine implements AutoCloseable {
         StateStores opened = task.stores();
         List<TopicPartition> read = wiring.remove(task);
         offsetMetadata.remove(read);
-        read.forEach(positions::remove);
-        chosenOffsets.keySet().retainAll(positions.keySet());
+        commitOffsets.onRemoved(read);
         runByIds();
         if (opened != null) {
             long position;
@@ -252,7 +209,7 @@ public final class Engine implements AutoCloseable {
     private void run(List<Task> upstreamFirst) {
         taskRunner.setTaskOrder(upstreamFirst);
         commitCycle.tasks(upstreamFirst, taskRunner::drain);
-        running = upstreamFirst.stream().collect(Collectors.toUnmodifiableMap(Task::id, task -> task));
+        running = RunningTasks.of(upstreamFirst);
     }
 
     /**
@@ -263,41 +220,9 @@ public final class Engine implements AutoCloseable {
         return taskRunner.idlingSinceMs();
     }
 
-    /** Returns the ids of the running tasks. May be called by any thread. */
-    public Set<TaskId> taskIds() {
-        return running.keySet();
-    }
-
     /** Returns the offsets that have been read and committed. May be called by any thread. */
     public InputOffsets inputOffsets() {
         return inputOffsets;
-    }
-
-    private IntStream partitions(SubTopology part, IntPredicate isAssigned) {
-        return IntStream.range(0, taskPlan.partitions().getOrDefault(part.id(), 0))
-                .filter(isAssigned);
-    }
-
-    private void buildRestored(SubTopology part, int partition, long cacheBytes) {
-        StateStores opened = taskStores.open(part, partition, cacheBytes);
-        try {
-            if (opened != null) {
-                // Only this thread writes the field, so the increment need not be atomic.
-                unflushedChanges += taskStores.restore(
-                        part,
-                        partition,
-                        opened,
-                        taskRunner.nowMs(),
-                        () -> logClient.committedOffsets(config.applicationId()),
-                        () -> false);
-            }
-            wiring.build(part, partition, opened, taskRunner.nowMs());
-        } catch (RuntimeException e) {
-            if (opened != null && !wiring.has(new TaskId(part.id(), partition))) {
-                opened.close();
-            }
-            throw e;
-        }
     }
 
     /** Adds a copy of a batch to the queue of its partition. */
@@ -475,17 +400,9 @@ public final class Engine implements AutoCloseable {
             taskRunner.drainWithWatermarks();
             wiring.turn().flush(commitCycle::flush);
             boolean hasRead = !nextOffsets.isEmpty();
-            if (!hasRead) {
-                nextOffsets.putAll(positions);
-                nextOffsets.putAll(initialOffsets);
-            } else if (!positions.isEmpty()) {
-                positions.putAll(nextOffsets);
-            }
-            initialOffsets.clear();
-            chosenOffsets.forEach(nextOffsets::putIfAbsent);
-            chosenOffsets.clear();
+            commitOffsets.addTo(nextOffsets);
             wiring.downstreamTimes().addOffsets(nextOffsets);
-            unflushedChanges += commitCycle.begin(nextOffsets, hasRead, onCompletion);
+            storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, ProcessingFailure.IN_COMMIT);
         }
@@ -524,53 +441,19 @@ public final class Engine implements AutoCloseable {
         }
     }
 
+    /** Returns the tasks that are running now. May be called by any thread. */
+    RunningTasks running() {
+        return running;
+    }
+
     /** Returns the partitions of a store that this engine has. */
     public List<RawStore> store(String name) {
-        return running.keySet().stream()
-                .map(TaskId::partition)
-                .distinct()
-                .sorted()
-                .map(partition -> store(name, partition))
-                .filter(Objects::nonNull)
-                .toList();
+        return running.store(name);
     }
 
-    /**
-     * Returns a partition of a store, or null if this engine does not have the task. May be called by any thread, which
-     * must then use {@link RawStore#read}.
-     */
-    public @Nullable RawStore store(String name, int partition) {
-        for (Task task : running.values()) {
-            StateStores opened = task.stores();
-            if (opened != null && task.id().partition() == partition) {
-                for (RawStore store : opened.all()) {
-                    if (store.name().equals(name)) {
-                        return store;
-                    }
-                }
-            }
-        }
-        return null;
-    }
-
-    /**
-     * Returns the number of dropped records for each task since it was created, like Kafka Streams' metric {@code
-     * dropped-records-total}. May be called by any thread.
-     */
+    /** Returns {@link RunningTasks#droppedCounts}. May be called by any thread. */
     public Map<TaskId, Long> droppedCounts() {
-        return running.values().stream().collect(Collectors.toMap(Task::id, Task::droppedCount));
-    }
-
-    /** Returns the number of dropped records for each node that has dropped any. */
-    Map<String, Long> droppedByNode() {
-        Map<String, Long> byNode = new TreeMap<>();
-        running.values().forEach(task -> task.addDroppedTo(byNode));
-        return byNode;
-    }
-
-    /** Returns the sum of {@link #droppedCounts}. */
-    long droppedCount() {
-        return running.values().stream().mapToLong(Task::droppedCount).sum();
+        return running.droppedCounts();
     }
 
     /** Commits, and writes the changes that the stores hold on the heap to their backends. */
@@ -579,39 +462,17 @@ public final class Engine implements AutoCloseable {
         if (taskRunner.hasUncommitted()) {
             commit();
         }
-        Map<TaskId, Long> now = new HashMap<>();
-        for (Task task : commitCycle.tasks()) {
-            StateStores opened = task.stores();
-            if (opened != null) {
-                opened.write(taskRunner.nowMs());
-                now.put(task.id(), TaskStores.position(opened));
-            }
-        }
-        writtenPositions = now;
-        unflushedChanges = 0;
+        storeFlush.write(commitCycle.tasks(), taskRunner.nowMs());
     }
 
-    /**
-     * Returns the number of changes that would have to be replayed from changelogs after a crash. May be called by any
-     * thread.
-     */
-    public long unflushedChanges() {
-        return unflushedChanges;
+    /** Returns {@link StoreFlush#unflushedChanges}. May be called by any thread. */
+    long unflushedChanges() {
+        return storeFlush.unflushedChanges();
     }
 
-    /**
-     * Makes the changes of the last {@link #writeStores} durable, so that they do not have to be replayed after a
-     * crash. May be called by any thread.
-     */
-    public void flushStores() {
-        Map<TaskId, Long> flushed = writtenPositions;
-        for (Task task : running.values()) {
-            StateStores opened = task.stores();
-            if (opened != null) {
-                opened.flush();
-            }
-        }
-        flushed.forEach(stores::onPositionStored);
+    /** Makes the changes of the last {@link #writeStores} durable. May be called by any thread. */
+    void flushStores() {
+        storeFlush.flush(this::running);
     }
 
     /** Closes the engine. Uncommitted work is discarded. */

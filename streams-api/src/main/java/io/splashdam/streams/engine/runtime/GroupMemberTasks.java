@@ -129,7 +129,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     @Override
     public void onRevoked(Set<TaskId> tasks) {
         log.info("{}: revoked tasks {}", name, tasks);
-        Set<TaskId> running = new HashSet<>(engine.taskIds());
+        Set<TaskId> running = new HashSet<>(engine.running().ids());
         running.retainAll(tasks);
         if (!running.isEmpty()) {
             if (engine.hasUncommitted()) {

@@ -298,7 +298,7 @@ public final class StreamThread {
     }
 
     private void countTasks() {
-        Set<TaskId> now = engine.taskIds();
+        Set<TaskId> now = engine.running().ids();
         if (!now.equals(countedTasks)) {
             long kept = now.stream().filter(countedTasks::contains).count();
             metrics.tasks(now.size() - kept, countedTasks.size() - kept);
@@ -324,7 +324,7 @@ public final class StreamThread {
         if (nowMs < nextDroppedLogMs && nowMs > nextDroppedLogMs - 2 * DROPPED_LOG_INTERVAL_MS) {
             return;
         }
-        long dropped = engine.droppedCount();
+        long dropped = engine.running().droppedCount();
         if (dropped > loggedDroppedCount) {
             log.warn(
                     "{}: {} records have been dropped, {} of them since the last report. They were too late for their"
@@ -333,7 +333,7 @@ public final class StreamThread {
                     thread.getName(),
                     dropped,
                     dropped - loggedDroppedCount,
-                    engine.droppedByNode());
+                    engine.running().droppedByNode());
             nextDroppedLogMs = nowMs + DROPPED_LOG_INTERVAL_MS;
         }
         // The number decreases when tasks are removed.
@@ -383,9 +383,9 @@ public final class StreamThread {
         }
     }
 
-    /** Returns {@link Engine#store(String, int)}. May be called by any thread. */
+    /** Returns {@link RunningTasks#store(String, int)}. May be called by any thread. */
     public @Nullable RawStore store(String name, int partition) {
-        return engine.store(name, partition);
+        return engine.running().store(name, partition);
     }
 
     /** Returns {@link Engine#inputOffsets}. May be called by any thread. */
@@ -395,7 +395,7 @@ public final class StreamThread {
 
     /** Returns true if this thread runs the task. May be called by any thread. */
     public boolean runs(TaskId task) {
-        return engine.taskIds().contains(task);
+        return engine.running().ids().contains(task);
     }
 
     /** Returns {@link Engine#unflushedChanges}. May be called by any thread. */
@@ -451,7 +451,7 @@ public final class StreamThread {
 
     /** Returns the ids of the tasks that this thread runs. May be called by any thread. */
     public Set<TaskId> taskIds() {
-        return engine.taskIds();
+        return engine.running().ids();
     }
 
     /** Returns the state of the thread. May be called by any thread. */

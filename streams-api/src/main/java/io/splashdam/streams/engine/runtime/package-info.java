@@ -4,7 +4,7 @@
  *
  * <pre>
  *   StreamThread ─► WorkCycle ─ poll    ─► RecordSource ─► a queue for each partition
- *                             ─ process ─► RecordFlow ─► tasks ─► in-memory partitions ─► tasks
+ *                             ─ process ─► TaskRunner ─► RecordFlow ─► tasks ─► in-memory partitions ─► tasks
  *                             ─ commit  ─► CommitSchedule decides ─► CommitCycle ─► OutputTransaction ─► stores
  *   GlobalStreamThread ─ poll ─► RecordSource ─► GlobalStores ◄─ read by every thread
  * </pre>

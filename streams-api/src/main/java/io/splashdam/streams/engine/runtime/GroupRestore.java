@@ -1,0 +1,65 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateStores;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Builds the tasks of a group of sub-topologies with restored stores, on the calling thread. Group members use a
+ * {@link StateUpdater} instead.
+ */
+record GroupRestore(
+        TaskPlan taskPlan,
+        TaskStores taskStores,
+        TaskWiring wiring,
+        StoreFlush storeFlush,
+        Supplier<Map<TopicPartition, Long>> committedOffsets) {
+    /** Returns the tasks, upstream tasks first. The parameters are those of {@link Engine#start(List, IntPredicate)}. */
+    List<Task> build(List<SubTopology> group, IntPredicate isAssigned, long nowMs) {
+        long statefulTasks = group.stream()
+                .filter(part -> !part.stores().isEmpty())
+                .mapToLong(part -> partitions(part, isAssigned).count())
+                .sum();
+        long cacheBytes = taskStores.cacheBytes(statefulTasks);
+        wiring.addLocalPartitions(group);
+        for (int i = group.size() - 1; i >= 0; i--) {
+            SubTopology part = group.get(i);
+            taskStores.createChangelogs(part);
+            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cacheBytes, nowMs));
+        }
+        List<Task> upstreamFirst = new ArrayList<>();
+        for (SubTopology part : group) {
+            partitions(part, isAssigned)
+                    .forEach(partition -> upstreamFirst.add(wiring.task(new TaskId(part.id(), partition))));
+        }
+        return upstreamFirst;
+    }
+
+    private IntStream partitions(SubTopology part, IntPredicate isAssigned) {
+        return IntStream.range(0, taskPlan.partitions().getOrDefault(part.id(), 0))
+                .filter(isAssigned);
+    }
+
+    private void buildRestored(SubTopology part, int partition, long cacheBytes, long nowMs) {
+        StateStores opened = taskStores.open(part, partition, cacheBytes);
+        try {
+            if (opened != null) {
+                storeFlush.onChanged(taskStores.restore(part, partition, opened, nowMs, committedOffsets, () -> false));
+            }
+            wiring.build(part, partition, opened, nowMs);
+        } catch (RuntimeException e) {
+            if (opened != null && !wiring.has(new TaskId(part.id(), partition))) {
+                opened.close();
+            }
+            throw e;
+        }
+    }
+}
