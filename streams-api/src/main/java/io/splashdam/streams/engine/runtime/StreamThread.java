@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.state.DamagedStateException;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
@@ -29,15 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class StreamThread {
     private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
 
-    /** The maximum number of consecutive failures before the application stops. */
-    private static final int MAX_FAILURES_IN_A_ROW = 5;
-
-    /**
-     * A member is fenced once if it got its id from a coordinator that was replaced before it could store it. If it is
-     * fenced again within this time, another instance uses the same id.
-     */
-    private static final long FENCED_AGAIN_MS = 30_000;
-
     /** The changes that caches may hold until the first commit has shown how long their functions take. */
     private static final int FIRST_CACHED_CHANGES = 32;
 
@@ -45,8 +35,6 @@ public final class StreamThread {
     private static final long MAX_CLOSING_REBALANCE_MS = 20_000;
 
     private static final long REPLACE_DELAY_NS = 100_000_000;
-
-    private static final long DROPPED_LOG_INTERVAL_MS = 10_000;
 
     private final Supplier<ThreadTasks> taskFactory;
     private final long commitIntervalMs;
@@ -58,6 +46,8 @@ public final class StreamThread {
     /** Outlives the engines, because a flush that is too long for its transaction makes an engine fail. */
     private final WorkLimit cacheLimit;
 
+    private final RestartPolicy restartPolicy;
+    private final DroppedRecordsLog droppedRecords;
     private final Thread thread;
     private final CountDownLatch ended = new CountDownLatch(1);
     private ThreadTasks tasks;
@@ -66,10 +56,7 @@ public final class StreamThread {
     private volatile Engine engine;
     private volatile RecordSource source;
     private volatile boolean isRunningAllTasks;
-    private int failuresInARow;
-    private long fencingIsFatalUntilMs = Long.MIN_VALUE;
-    private long loggedDroppedCount;
-    private long nextDroppedLogMs;
+
     /** Not null while a flush of the stores is requested. */
     private volatile @Nullable Executor storeFlusher;
 
@@ -130,6 +117,8 @@ public final class StreamThread {
         this.cacheLimit =
                 new WorkLimit(engine.flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
         this.listener = listener;
+        this.restartPolicy = new RestartPolicy(name);
+        this.droppedRecords = new DroppedRecordsLog(name);
         this.thread = new Thread(this::run, name);
     }
 
@@ -198,31 +187,10 @@ public final class StreamThread {
             }
             return true;
         } catch (RuntimeException e) {
-            if ((tasks.waitsForCluster() || listener.waitsForCluster())
-                    && !isClosing
-                    && LogAccessFailure.isTimeout(e)) {
-                log.warn("{}: waiting for the cluster: {}", thread.getName(), e.getMessage());
-                return false;
-            }
-            if (LogAccessFailure.isFencedMember(e) && clock.millis() >= fencingIsFatalUntilMs) {
-                fencingIsFatalUntilMs = clock.millis() + FENCED_AGAIN_MS;
-                log.warn("{}: the group has fenced this member; joining again", thread.getName());
-                return false;
-            }
-            // Damaged stores are restored when their task is opened again.
-            if (!(e instanceof CommitFailure) && !DamagedStateException.isCauseOf(e)) {
+            boolean waitsForCluster = (tasks.waitsForCluster() || listener.waitsForCluster()) && !isClosing;
+            if (!restartPolicy.allowsRestart(e, waitsForCluster, engine.hasCommitted(), clock.millis())) {
                 throw e;
             }
-            failuresInARow = engine.hasCommitted() ? 1 : failuresInARow + 1;
-            if (failuresInARow > MAX_FAILURES_IN_A_ROW) {
-                throw e;
-            }
-            log.warn(
-                    "{}: continuing from the last commit after a failure (number {} of at most {} in a row): {}",
-                    thread.getName(),
-                    failuresInARow,
-                    MAX_FAILURES_IN_A_ROW,
-                    e.getMessage());
             return false;
         }
     }
@@ -264,7 +232,7 @@ public final class StreamThread {
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
-            logDroppedRecords();
+            droppedRecords.update(engine.running(), clock.millis());
             writeStoresIfRequested();
             endInputIfRequested();
             engine.finishCommitIfComplete();
@@ -289,8 +257,7 @@ public final class StreamThread {
 
     private void standBy() {
         if (isRunningAllTasks) {
-            // The failures were caused by a takeover.
-            failuresInARow = 0;
+            restartPolicy.onTakeover();
         }
         // The tasks get this time when they start.
         engine.punctuate(clock.millis());
@@ -316,28 +283,6 @@ public final class StreamThread {
                 listener.rebalancing();
             }
         }
-    }
-
-    /** Logs the number of dropped records: at once for the first ones, then at most every ten seconds. */
-    private void logDroppedRecords() {
-        long nowMs = clock.millis();
-        if (nowMs < nextDroppedLogMs && nowMs > nextDroppedLogMs - 2 * DROPPED_LOG_INTERVAL_MS) {
-            return;
-        }
-        long dropped = engine.running().droppedCount();
-        if (dropped > loggedDroppedCount) {
-            log.warn(
-                    "{}: {} records have been dropped, {} of them since the last report. They were too late for their"
-                            + " window, had no key or value that an operator needs, or were skipped by an exception"
-                            + " handler. By operator: {}. A longer grace period, or watermarks, keep late records",
-                    thread.getName(),
-                    dropped,
-                    dropped - loggedDroppedCount,
-                    engine.running().droppedByNode());
-            nextDroppedLogMs = nowMs + DROPPED_LOG_INTERVAL_MS;
-        }
-        // The number decreases when tasks are removed.
-        loggedDroppedCount = dropped;
     }
 
     private void writeStoresIfRequested() {
