@@ -1,6 +1,7 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.connect.SinkRecord;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import org.slf4j.LoggerFactory;
 final class DeadLetters {
     static final String PREFIX = "__connect.errors.";
     private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
-    private static final byte[] NOTHING = {};
 
     private final String connector;
     private final ConnectSettings settings;
@@ -85,18 +85,9 @@ final class DeadLetters {
             log.warn("Connector {} skips {}: {}", connector, place, reason);
             return;
         }
-        byte[] keyBytes = key == null ? NOTHING : key;
-        byte[] valueBytes = value == null ? NOTHING : value;
-        outputs.topic(topic)
-                .append(
-                        0,
-                        timestampMs,
-                        keyBytes,
-                        0,
-                        key == null ? -1 : key.length,
-                        valueBytes,
-                        0,
-                        value == null ? -1 : value.length,
-                        headers);
+        Row row = Row.reusable();
+        row.key().wrapBytes(key);
+        row.value().wrapBytes(value);
+        outputs.topic(topic).append(0, row.reuse(timestampMs, headers, null));
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.connect.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * same transaction as the records. Used by one thread.
  */
 final class SourceOffsets {
-    private static final byte[] NOTHING = {};
     private static final long CHECK_INTERVAL_NS = 20_000_000;
     private static final Map<String, String> TOPIC_CONFIG = Map.of("cleanup.policy", "compact");
 
@@ -93,10 +93,11 @@ final class SourceOffsets {
 
     void write(Outputs outputs, long nowMs) {
         Outputs.TopicOutput output = outputs.topic(topic);
+        Row row = Row.reusable();
         changed.forEach((partition, offset) -> {
-            byte[] key = (prefix + partition).getBytes(StandardCharsets.UTF_8);
-            byte[] value = offset == null ? NOTHING : offset.getBytes(StandardCharsets.UTF_8);
-            output.append(0, nowMs, key, 0, key.length, value, 0, offset == null ? -1 : value.length, List.of());
+            row.key().wrapBytes((prefix + partition).getBytes(StandardCharsets.UTF_8));
+            row.value().wrapBytes(offset == null ? null : offset.getBytes(StandardCharsets.UTF_8));
+            output.append(0, row.reuse(nowMs, List.of(), null));
         });
         changed.clear();
     }

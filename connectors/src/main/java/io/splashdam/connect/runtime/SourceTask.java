@@ -4,6 +4,7 @@ import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.runtime.Election;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * fails.
  */
 final class SourceTask extends ConnectorTask implements SourceOutput {
-    private static final byte[] NOTHING = {};
     private static final int RECORD_OVERHEAD_BYTES = 32;
 
     private final String applicationId;
@@ -31,6 +31,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     private final LogClient logClient;
     private final SourceOffsets offsets;
     private final DeadLetters deadLetters;
+    private final Row row = Row.reusable();
     private @Nullable OutputTransaction transaction;
     private @Nullable Source source;
     private long pendingBytes;
@@ -136,22 +137,15 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     @Override
     public void add(String sourcePartition, SourceRecord record) {
         TopicOutput output = transaction().topic(topic);
-        byte[] key = record.key() == null ? NOTHING : record.key();
-        byte[] value = record.value() == null ? NOTHING : record.value();
         int partition = record.partition() >= 0
                 ? record.partition() % output.partitionCount()
                 : partition(sourcePartition, record.key(), output.partitionCount());
-        output.append(
-                partition,
-                record.timestampMs() < 0 ? clock.millis() : record.timestampMs(),
-                key,
-                0,
-                record.key() == null ? -1 : key.length,
-                value,
-                0,
-                record.value() == null ? -1 : value.length,
-                record.headers());
-        addPending(key.length + value.length);
+        row.key().wrapBytes(record.key());
+        row.value().wrapBytes(record.value());
+        long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
+        output.append(partition, row.reuse(timestampMs, record.headers(), null));
+        addPending(
+                (long) Math.max(0, row.key().length()) + Math.max(0, row.value().length()));
         pendingRecords++;
     }
 

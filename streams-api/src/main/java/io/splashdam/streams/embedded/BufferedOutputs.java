@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,22 +129,13 @@ final class BufferedOutputs implements Outputs {
         }
 
         @Override
-        public void append(
-                int partition,
-                long timestampMs,
-                byte[] key,
-                int keyAt,
-                int keyLength,
-                byte[] value,
-                int valueAt,
-                int valueLength,
-                List<Header> headers) {
+        public void append(int partition, Row serialized) {
             if (partition >= partitions.length) {
                 addOutputs(partition + 1);
             }
             PartitionOutput output = partitions[partition];
             long before = output.bytes();
-            output.append(timestampMs, key, keyAt, keyLength, value, valueAt, valueLength, headers);
+            output.append(serialized);
             bytes += output.bytes() - before;
         }
 

@@ -2,6 +2,8 @@ package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Row;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,30 +42,21 @@ final class PartitionOutput {
         return full.position() + (builder.isEmpty() ? 0L : builder.sizeBytes());
     }
 
-    void append(
-            long timestampMs,
-            byte[] key,
-            int keyAt,
-            int keyLength,
-            byte[] value,
-            int valueAt,
-            int valueLength,
-            List<Header> headers) {
-        if (!builder.hasCapacityFor(keyLength, valueLength)) {
+    void append(Row serialized) {
+        Field key = serialized.key();
+        Field value = serialized.value();
+        if (!builder.hasCapacityFor(key.length(), value.length())) {
             finishBatch();
         }
         records++;
-        if (headers.isEmpty()) {
-            builder.append(timestampMs, key, keyAt, keyLength, value, valueAt, valueLength);
+        long timestampMs = serialized.timestampMs();
+        if (serialized.headers().isEmpty()) {
+            builder.append(timestampMs, key.bytes(), key.at(), key.length(), value.bytes(), value.at(), value.length());
             return;
         }
-        keyView = viewOf(keyView, key);
-        valueView = viewOf(valueView, value);
-        builder.append(
-                timestampMs,
-                slice(keyView, keyAt, keyLength),
-                slice(valueView, valueAt, valueLength),
-                recordHeaders(headers));
+        keyView = viewOf(keyView, key.bytes());
+        valueView = viewOf(valueView, value.bytes());
+        builder.append(timestampMs, slice(keyView, key), slice(valueView, value), recordHeaders(serialized.headers()));
     }
 
     /** Returns a buffer over {@code bytes}. Reuses {@code view} if it already refers to the same array. */
@@ -71,8 +64,10 @@ final class PartitionOutput {
         return view.array() == bytes ? view : ByteBuffer.wrap(bytes);
     }
 
-    private static @Nullable ByteBuffer slice(ByteBuffer view, int at, int length) {
-        return length < 0 ? null : view.limit(at + length).position(at);
+    private static @Nullable ByteBuffer slice(ByteBuffer view, Field field) {
+        return field.length() < 0
+                ? null
+                : view.limit(field.at() + field.length()).position(field.at());
     }
 
     private static List<RecordHeader> recordHeaders(List<Header> headers) {

@@ -3,6 +3,7 @@ package io.splashdam.streams.embedded;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -33,6 +34,7 @@ public final class TopicWriter<K, V> implements AutoCloseable {
     private final PartitionOutput[] partitions;
     private final ByteSink keyBytes = new ByteSink(64);
     private final ByteSink valueBytes = new ByteSink(256);
+    private final Row row = Row.reusable();
     private int partitionWithoutKey;
 
     private TopicWriter(LocalClient client, String topic, Serde<K> keySerde, Serde<V> valueSerde) {
@@ -86,15 +88,10 @@ public final class TopicWriter<K, V> implements AutoCloseable {
         int partition = key == null
                 ? partitionWithoutKey
                 : PartitionHash.partition(keyBytes.array(), 0, keyBytes.size(), partitions.length);
+        row.key().wrapBytes(keyBytes.array(), 0, key == null ? -1 : keyBytes.size());
+        row.value().wrapBytes(valueBytes.array(), 0, value == null ? -1 : valueBytes.size());
         partitions[partition].append(
-                timestampMs,
-                keyBytes.array(),
-                0,
-                key == null ? -1 : keyBytes.size(),
-                valueBytes.array(),
-                0,
-                value == null ? -1 : valueBytes.size(),
-                headers == null ? List.of() : List.of(headers.toArray()));
+                row.reuse(timestampMs, headers == null ? List.of() : List.of(headers.toArray()), null));
         if (partitions[partition].bytes() > FULL_BYTES) {
             send(partition);
         }

@@ -10,6 +10,7 @@ import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.runtime.SourceBatch;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import java.nio.ByteBuffer;
@@ -107,7 +108,10 @@ class BatchDecoderTest {
             byte[] value = new byte[1000];
             for (int i = 0; i < 2_000; i++) {
                 byte[] key = bytes("key-" + i);
-                output.append(i, key, 0, key.length, value, 0, i % 3 == 0 ? -1 : value.length, List.of());
+                Row row = Row.reusable();
+                row.key().wrapBytes(key);
+                row.value().wrapBytes(i % 3 == 0 ? null : value);
+                output.append(row.reuse(i, List.of(), null));
             }
             assertThat(output.records()).isEqualTo(2_000);
             ByteBuffer batches = output.finish();

@@ -258,28 +258,13 @@ final class SentRecords {
         }
 
         @Override
-        public void append(
-                int partition,
-                long timestampMs,
-                byte[] key,
-                int keyAt,
-                int keyLength,
-                byte[] value,
-                int valueAt,
-                int valueLength,
-                List<Header> headers) {
-            byte[] keyCopy = copy(key, keyAt, keyLength);
-            send(record(partition, timestampMs, keyCopy, copy(value, valueAt, valueLength), headers), end(partition));
+        public void append(int partition, Row row) {
+            send(record(partition, row), end(partition));
         }
 
         @Override
         public void append(int partition, Row row, RefusalHandler handler) {
-            ProducerRecord<byte[], byte[]> record = record(
-                    partition,
-                    row.timestampMs(),
-                    row.key().copyOfBytes(),
-                    row.value().copyOfBytes(),
-                    row.headers());
+            ProducerRecord<byte[], byte[]> record = record(partition, row);
             PartitionEnd end = end(partition);
             send(record, (metadata, exception) -> {
                 if (exception instanceof KafkaException cause && isRefusal(cause)) {
@@ -290,10 +275,16 @@ final class SentRecords {
             });
         }
 
-        private ProducerRecord<byte[], byte[]> record(
-                int partition, long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+        private ProducerRecord<byte[], byte[]> record(int partition, Row row) {
+            List<Header> headers = row.headers();
             Integer chosen = partition == ANY_PARTITION ? null : partition;
-            return new ProducerRecord<>(name, chosen, timestampMs, key, value, headers.isEmpty() ? null : headers);
+            return new ProducerRecord<>(
+                    name,
+                    chosen,
+                    row.timestampMs(),
+                    row.key().copyOfBytes(),
+                    row.value().copyOfBytes(),
+                    headers.isEmpty() ? null : headers);
         }
 
         @Override
@@ -311,10 +302,6 @@ final class SentRecords {
                 Arrays.setAll(ends, i -> i < before.length ? before[i] : new PartitionEnd());
             }
             return ends[partition];
-        }
-
-        private static byte @Nullable [] copy(byte[] bytes, int at, int length) {
-            return length < 0 ? null : Arrays.copyOfRange(bytes, at, at + length);
         }
     }
 }

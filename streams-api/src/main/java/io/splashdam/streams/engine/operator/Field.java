@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.serde.StandardCodecs;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,16 @@ public final class Field {
         at = from;
         length = Math.max(-1, count);
         return this;
+    }
+
+    /** Makes a {@link #reusable} field refer to bytes that are already serialized, like {@link #wrap}. */
+    public void wrapBytes(byte[] array, int from, int count) {
+        wrap(array, from, count, StandardCodecs.BYTE_ARRAY);
+    }
+
+    /** Makes a {@link #reusable} field refer to a whole array, or makes it null. */
+    public void wrapBytes(byte @Nullable [] array) {
+        wrapBytes(array == null ? NO_BYTES : array, 0, array == null ? -1 : array.length);
     }
 
     /** Returns an equal field that stays valid after the operator has returned. */

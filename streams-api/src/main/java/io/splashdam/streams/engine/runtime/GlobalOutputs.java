@@ -1,8 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
-import java.util.List;
-import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,14 +24,5 @@ final class GlobalOutputs implements Outputs, Outputs.TopicOutput {
     }
 
     @Override
-    public void append(
-            int partition,
-            long timestampMs,
-            byte[] key,
-            int keyAt,
-            int keyLength,
-            byte[] value,
-            int valueAt,
-            int valueLength,
-            List<Header> headers) {}
+    public void append(int partition, Row serialized) {}
 }

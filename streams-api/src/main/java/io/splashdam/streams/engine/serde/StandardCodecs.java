@@ -44,7 +44,7 @@ public final class StandardCodecs {
     public static final Codec<Float> FLOAT = new FloatCodec();
     private static final Codec<Boolean> BOOLEAN = new BooleanCodec();
     private static final Codec<UUID> UUID_TEXT = new UUIDCodec();
-    private static final Codec<byte[]> BYTE_ARRAY = new ByteArrayCodec();
+    public static final Codec<byte[]> BYTE_ARRAY = new ByteArrayCodec();
     private static final Codec<Bytes> BYTES = new BytesCodec();
     private static final Codec<Void> VOID = new VoidCodec();
 

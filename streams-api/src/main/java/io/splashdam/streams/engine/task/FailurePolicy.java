@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 final class FailurePolicy implements OperatorFailureHandler {
-    private static final byte[] NOTHING = {};
 
     private final TaskId taskId;
     private final TaskProgress taskProgress;
@@ -276,21 +274,16 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     private void write(ProducerRecord<byte[], byte[]> letter) {
         Outputs.TopicOutput topic = deadLetterTopics.computeIfAbsent(letter.topic(), outputs::topic);
-        byte[] key = letter.key();
-        byte[] value = letter.value();
         Integer chosen = letter.partition();
         Long timestamp = letter.timestamp();
-        List<Header> headers = List.of(letter.headers().toArray());
-        topic.append(
-                chosen != null ? chosen : partition(key, topic),
+        Row row = Row.reusable();
+        row.key().wrapBytes(letter.key());
+        row.value().wrapBytes(letter.value());
+        row.reuse(
                 timestamp != null ? timestamp : taskProgress.wallClockMs(),
-                key == null ? NOTHING : key,
-                0,
-                key == null ? -1 : key.length,
-                value == null ? NOTHING : value,
-                0,
-                value == null ? -1 : value.length,
-                headers);
+                List.of(letter.headers().toArray()),
+                null);
+        topic.append(chosen != null ? chosen : partition(letter.key(), topic), row);
     }
 
     private int partition(byte @Nullable [] key, SinkTarget topic) {

@@ -1,9 +1,10 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.Row;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 
-/** Writes the records of a changelog with the same headers. */
+/** Writes the records of a changelog with the same headers, which replace those of their rows. */
 record OutputWithHeader(Outputs.TopicOutput changelog, List<Header> headers) implements Outputs.TopicOutput {
     @Override
     public int partitionCount() {
@@ -11,16 +12,8 @@ record OutputWithHeader(Outputs.TopicOutput changelog, List<Header> headers) imp
     }
 
     @Override
-    public void append(
-            int partition,
-            long timestampMs,
-            byte[] key,
-            int keyAt,
-            int keyLength,
-            byte[] value,
-            int valueAt,
-            int valueLength,
-            List<Header> ignored) {
-        changelog.append(partition, timestampMs, key, keyAt, keyLength, value, valueAt, valueLength, headers);
+    public void append(int partition, Row serialized) {
+        serialized.setHeaders(headers);
+        changelog.append(partition, serialized);
     }
 }

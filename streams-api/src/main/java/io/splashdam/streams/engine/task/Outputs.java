@@ -1,10 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.engine.operator.Row;
-import java.util.List;
-import org.apache.kafka.common.header.Header;
-
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
 public interface Outputs {
     /**
@@ -19,39 +14,6 @@ public interface Outputs {
         return false;
     }
 
-    /** Writes records to one topic. */
-    interface TopicOutput extends SinkTarget {
-        @Override
-        default void append(int partition, Row serialized) {
-            Field key = serialized.key();
-            Field value = serialized.value();
-            append(
-                    partition,
-                    serialized.timestampMs(),
-                    key.bytes(),
-                    key.at(),
-                    key.length(),
-                    value.bytes(),
-                    value.at(),
-                    value.length(),
-                    serialized.headers());
-        }
-
-        /**
-         * Copies a record. It is written with the next commit.
-         *
-         * @param keyLength negative if the record has no key
-         * @param valueLength negative if the record has no value
-         */
-        void append(
-                int partition,
-                long timestampMs,
-                byte[] key,
-                int keyAt,
-                int keyLength,
-                byte[] value,
-                int valueAt,
-                int valueLength,
-                List<Header> headers);
-    }
+    /** Writes records to one topic. They are copied, and written with the next commit. */
+    interface TopicOutput extends SinkTarget {}
 }

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Punctuations;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WatermarkSource;
@@ -356,9 +357,13 @@ public final class Task implements AutoCloseable {
 
     private void writeChangelog(RawStore store, Outputs.TopicOutput changelog) {
         VersionChanges versions = store.versionChanges();
+        Row change = Row.reusable();
         if (versions != null) {
-            versions.forEach((timeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> changelog.append(
-                    id.partition(), timeMs, bytes, keyAt, keyLength, bytes, valueAt, valueLength, List.of()));
+            versions.forEach((timeMs, bytes, keyAt, keyLength, valueAt, valueLength) -> {
+                change.key().wrapBytes(bytes, keyAt, keyLength);
+                change.value().wrapBytes(bytes, valueAt, valueLength);
+                changelog.append(id.partition(), change.reuse(timeMs, List.of(), null));
+            });
             return;
         }
         byte[] arena = store.arena();
@@ -380,18 +385,13 @@ public final class Task implements AutoCloseable {
             }
             // The retention of the changelog depends on the timestamps. The time in a key may be later than its
             // record's.
-            changelog.append(
-                    id.partition(),
-                    hasTimestamp
-                            ? view.getLong(store.valueAt(slot))
-                            : Math.max(changeTimeMs, store.spec().shape().timeMs(arena, keyAt, keyLength)),
-                    arena,
-                    keyAt,
-                    keyLength,
-                    arena,
-                    valueAt,
-                    valueLength < 0 ? -1 : store.valueAt(slot) + valueLength - valueAt,
-                    headers);
+            long timestampMs = hasTimestamp
+                    ? view.getLong(store.valueAt(slot))
+                    : Math.max(changeTimeMs, store.spec().shape().timeMs(arena, keyAt, keyLength));
+            change.key().wrapBytes(arena, keyAt, keyLength);
+            change.value()
+                    .wrapBytes(arena, valueAt, valueLength < 0 ? -1 : store.valueAt(slot) + valueLength - valueAt);
+            changelog.append(id.partition(), change.reuse(timestampMs, headers, null));
         }
     }
 

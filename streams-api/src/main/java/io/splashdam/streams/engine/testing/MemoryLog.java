@@ -2,12 +2,13 @@ package io.splashdam.streams.engine.testing;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
 import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.RecordSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.apache.kafka.common.header.Header;
 
 /**
  * A log of lists: topics come into being when they are asked for. Committing is atomic because nothing else runs.
@@ -184,24 +184,16 @@ public final class MemoryLog implements LogClient {
     private record ListOutput(ListTransaction transaction, String topic, int partitionCount)
             implements io.splashdam.streams.engine.task.Outputs.TopicOutput {
         @Override
-        public void append(
-                int partition,
-                long timestampMs,
-                byte[] key,
-                int keyAt,
-                int keyLength,
-                byte[] value,
-                int valueAt,
-                int valueLength,
-                List<Header> headers) {
+        public void append(int partition, Row serialized) {
+            Field key = serialized.key();
+            Field value = serialized.value();
             StoredRecord record = new StoredRecord(
-                    timestampMs,
-                    keyLength < 0 ? null : Arrays.copyOfRange(key, keyAt, keyAt + keyLength),
-                    valueLength < 0 ? null : Arrays.copyOfRange(value, valueAt, valueAt + valueLength),
-                    headers);
+                    serialized.timestampMs(), key.copyOfBytes(), value.copyOfBytes(), serialized.headers());
             // A partitioner may rely on the number of partitions that its topic has in production.
             transaction.add(
-                    new TopicPartition(topic, partition % partitionCount), record, (long) keyLength + valueLength);
+                    new TopicPartition(topic, partition % partitionCount),
+                    record,
+                    (long) key.length() + value.length());
         }
     }
 
