@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ public final class ResponseJoin implements Operator {
     private final Codec<?> valueSerde;
     private final Codec<?> foreignValueSerde;
     private final ForeignKeyJoin join;
-    private final List<SubscriptionSender> sender;
+    private final SubscriptionRetries retries;
     private final ByteSink bytes = new ByteSink(256);
 
     private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
@@ -38,7 +37,7 @@ public final class ResponseJoin implements Operator {
         this.valueSerde = join.leftValueCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
-        this.sender = SubscriptionSender.ofTask(context, join);
+        this.retries = SubscriptionRetries.of(context, join);
     }
 
     /** Returns a factory for the operator. {@code table} is the left table. */
@@ -54,16 +53,26 @@ public final class ResponseJoin implements Operator {
         TableView.Found found = table.findLatest(in.key());
         Field left = found.value();
         if (Objects.equals(SubscriptionSender.hash(left, valueSerde, bytes), response.hash())) {
-            sender.get(0).endRetry(in);
+            retries.end(in);
             output.forward(in.withValue(joined(in.key().get(), left.get(), response.foreignValue())));
         } else {
             countDropped.run();
-            Row current = in.with(in.key(), left).withTimestamp(Math.max(in.timestampMs(), found.timestampMs()));
-            if (!join.isLeft()
-                    && response.foreignValue() == null
-                    && !sender.get(0).askAgain(current)) {
-                output.forward(in.withValue(null));
+            retries.onOutdatedResponse(in);
+            if (!join.isLeft() && response.foreignValue() == null) {
+                retryOrDelete(in, found);
             }
+        }
+    }
+
+    private void retryOrDelete(Row in, TableView.Found left) {
+        Object value = left.value().get();
+        Object foreignKey =
+                value == null ? null : join.extractor().apply(in.key().get(), value);
+        if (foreignKey == null) {
+            output.forward(in.withValue(null));
+        } else {
+            long timestampMs = Math.max(in.timestampMs(), left.timestampMs());
+            retries.retry(in.with(in.key(), left.value()).withTimestamp(timestampMs), foreignKey);
         }
     }
 

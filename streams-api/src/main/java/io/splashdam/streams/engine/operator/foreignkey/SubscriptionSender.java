@@ -9,12 +9,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instruction;
 import io.splashdam.streams.engine.serde.Codec;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +27,7 @@ public final class SubscriptionSender implements Operator {
     private final BiFunction<@Nullable Object, Object, @Nullable Object> extractor;
     private final boolean isLeft;
     private final ByteSink bytes = new ByteSink(256);
-
-    /**
-     * The keys that {@link #askAgain} has been called for since their last change or valid response. A value whose
-     * bytes differ with each serialization would otherwise be asked for without end.
-     */
-    private final Set<ByteBuffer> retried = new HashSet<>();
+    private final SubscriptionRetries retries;
 
     // The topology determines the types. If they do not match, the exception names this operator.
     @SuppressWarnings("unchecked")
@@ -50,12 +40,9 @@ public final class SubscriptionSender implements Operator {
         this.foreignKeySerde = (Codec<Object>) join.foreignKeyCodec(context);
         this.extractor = join.extractor();
         this.isLeft = join.isLeft();
-        ofTask(context, join).add(this);
-    }
-
-    /** Returns a list that contains the sender of a join in this task, once all operators have been created. */
-    static List<SubscriptionSender> ofTask(OperatorContext context, ForeignKeyJoin join) {
-        return context.shared(join.subscriptionTopic(), ArrayList::new);
+        this.retries = SubscriptionRetries.of(context, join);
+        retries.setSender(
+                (row, foreignKey) -> send(row, foreignKey, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE));
     }
 
     /** Returns a factory for the operator. */
@@ -92,7 +79,7 @@ public final class SubscriptionSender implements Operator {
     }
 
     private void inner(Row in, boolean isThere, @Nullable Object foreignBefore, @Nullable Object foreignNow) {
-        boolean wasRetried = endRetry(in);
+        boolean wasRetried = retries.end(in);
         if (isThere && foreignNow == null) {
             countDropped.run();
         }
@@ -108,25 +95,6 @@ public final class SubscriptionSender implements Operator {
         } else {
             send(in, foreignNow, Instruction.PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE);
         }
-    }
-
-    /** Sends a subscription that is answered even without a match. Returns false if the row has no foreign key. */
-    boolean askAgain(Row current) {
-        Object value = current.value().get();
-        Object foreignKey = value == null ? null : extractor.apply(current.key().get(), value);
-        if (foreignKey != null && retried.add(keyOf(current))) {
-            send(current, foreignKey, Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE);
-        }
-        return foreignKey != null;
-    }
-
-    /** Returns true if the row's key was waiting for the response to {@link #askAgain}. */
-    boolean endRetry(Row row) {
-        return !retried.isEmpty() && retried.remove(keyOf(row));
-    }
-
-    private ByteBuffer keyOf(Row row) {
-        return ByteBuffer.wrap(row.key().toArray(keySerde, bytes));
     }
 
     private boolean isSame(Object before, @Nullable Object now) {
