@@ -2,36 +2,27 @@ package org.example;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.serialization.Serdes;
 
 /** Counts the words of the topic {@code lines}. The counts are in the topic {@code counts}. */
 public class WordCount {
     public static void main(String[] args) throws Exception {
-        Splashdam splashdam = Splashdam.open(Path.of("data"));
-        splashdam.client().createTopicIfAbsent("lines", 2, Map.of());
-        splashdam.client().createTopicIfAbsent("counts", 2, Map.of());
-
-        var config = AppConfig.of("word-count").withStateDir(Path.of("data", "streams"));
-        var app = new StreamsApp(topology(), config, Embedded.on(splashdam));
-        // On SIGTERM or Ctrl-C, the topology commits and stops before the broker does.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            app.close();
-            splashdam.close();
-        }));
-        String bootstrap = splashdam.listen(9092);
-        app.start();
-        System.out.println("Kafka clients can connect to " + bootstrap);
-        app.awaitEnd();
+        var config = StreamsConfig.of("word-count").with("create.missing.topics", true);
+        try (var splashdam = Splashdam.open(Path.of("data")).closeOnExit()) {
+            var streams = new KafkaStreams(topology(), config, Embedded.on(splashdam));
+            streams.start();
+            System.out.println("Kafka clients can connect to " + splashdam.listen(9092));
+            streams.awaitEnd();
+        }
     }
 
     static Topology topology() {

@@ -8,10 +8,10 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
  */
 public interface Application {
     /** Returns the topology. */
-    ProcessorTopology topology(AppConfig config);
+    ProcessorTopology topology(StreamsConfig config);
 
     /** Returns the settings to use. The argument contains those of the command line. */
-    default AppConfig configure(AppConfig config) {
+    default StreamsConfig configure(StreamsConfig config) {
         return config;
     }
 }

@@ -1,20 +1,17 @@
 package io.splashdam.streams;
 
 import io.splashdam.streams.CloseOptions.GroupMembershipOperation;
-import io.splashdam.streams.engine.app.Artifact;
-import io.splashdam.streams.engine.app.HandlerSettings;
+import io.splashdam.streams.engine.app.AppQueries;
+import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.InstanceContext;
 import io.splashdam.streams.engine.app.InstanceMetrics;
-import io.splashdam.streams.engine.app.KafkaExceptions;
-import io.splashdam.streams.engine.app.MemberSettingsParser;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StoreQueries;
 import io.splashdam.streams.engine.app.StoreSources;
-import io.splashdam.streams.engine.app.StreamsSettings;
-import io.splashdam.streams.engine.kafka.KafkaClients;
-import io.splashdam.streams.engine.kafka.KafkaCluster;
-import io.splashdam.streams.engine.metrics.AppMetrics;
-import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.errors.StreamsNotStartedException;
 import io.splashdam.streams.errors.StreamsStoppedException;
@@ -22,10 +19,11 @@ import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
 import io.splashdam.streams.processor.StreamPartitioner;
-import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import io.splashdam.streams.query.StateQueryRequest;
 import io.splashdam.streams.query.StateQueryResult;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import io.splashdam.streams.state.ReadOnlySessionStore;
+import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -36,10 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.config.ConfigException;
@@ -50,17 +45,28 @@ import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a topology on a cluster of Apache Kafka or Splashdam: {@code new KafkaStreams(topology, properties).start()}.
- * {@link StreamsApp} can also run one on an embedded broker.
+ * Runs a topology on a cluster of Apache Kafka or Splashdam, or on a broker in this process.
+ *
+ * <pre>{@code
+ * new KafkaStreams(topology, properties).start();          // on the cluster of bootstrap.servers
+ *
+ * try (var streams = new KafkaStreams(topology, StreamsConfig.of("word-count"), Embedded.on(splashdam))) {
+ *     streams.start();
+ *     streams.awaitEnd();
+ * }
+ * }</pre>
+ *
+ * <p>With exactly-once processing, the outputs, changelogs and input offsets of a commit are written atomically. After
+ * a crash, the application continues from its last commit. If the user's code throws an exception, it stops in {@link
+ * State#ERROR}, and {@link #failure} names the record.
  *
  * <p>Thread-safe.
  */
 public class KafkaStreams implements AutoCloseable {
     private static final Duration FOREVER = Duration.ofDays(1);
 
-    private final KafkaClients clients;
-    private final AppMetrics metrics;
-    private final StreamsApp app;
+    private final Lifecycle app;
+    private final AppQueries queries;
 
     @SuppressWarnings("unused") // Read by reflection.
     private final StoreSources topologyMetadata;
@@ -81,10 +87,6 @@ public class KafkaStreams implements AutoCloseable {
         PENDING_ERROR,
         /** It has stopped after an error. */
         ERROR;
-
-        static State of(io.splashdam.streams.State state) {
-            return valueOf(state.name());
-        }
 
         /** Returns true if an application can go from this state to the given one. */
         public boolean isValidTransition(State newState) {
@@ -157,102 +159,82 @@ public class KafkaStreams implements AutoCloseable {
     /**
      * Creates an application.
      *
-     * @param properties {@code bootstrap.servers}, the settings of {@link AppConfig}, and those of Kafka's clients
+     * @param properties {@code bootstrap.servers}, the settings of {@link StreamsConfig}, and those of Kafka's clients
      * @throws ConfigException if a setting is missing or invalid
      */
     public KafkaStreams(Topology topology, Properties properties) {
-        this(topology, parse(topology, properties), null, Time.SYSTEM);
+        this(topology, properties, Time.SYSTEM);
     }
 
     /** Creates an application whose clients come from a supplier. */
     public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier) {
-        this(topology, parse(topology, properties), clientSupplier, Time.SYSTEM);
+        this(topology, properties, clientSupplier, Time.SYSTEM);
     }
 
     /** Creates an application from parsed settings. */
     public KafkaStreams(Topology topology, StreamsConfig config) {
-        this(topology, parse(topology, config.originals()), null, Time.SYSTEM);
+        this(topology, config, Time.SYSTEM);
     }
 
     /** Creates an application from parsed settings. Its clients come from a supplier. */
     public KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clientSupplier) {
-        this(topology, parse(topology, config.originals()), clientSupplier, Time.SYSTEM);
+        this(topology, connecting(topology, config.originals(), clientSupplier, Time.SYSTEM));
     }
 
     /** Creates an application whose punctuations and commits follow the given clock. */
     public KafkaStreams(Topology topology, Properties properties, Time time) {
-        this(topology, parse(topology, properties), null, time);
+        this(topology, connecting(topology, properties, null, time));
     }
 
     /** Creates an application with a supplier of clients, and a clock for punctuations and commits. */
     public KafkaStreams(Topology topology, Properties properties, KafkaClientSupplier clientSupplier, Time time) {
-        this(topology, parse(topology, properties), clientSupplier, time);
+        this(topology, connecting(topology, properties, clientSupplier, time));
     }
 
     /** Creates an application from parsed settings, with a clock for punctuations and commits. */
     public KafkaStreams(Topology topology, StreamsConfig config, Time time) {
-        this(topology, parse(topology, config.originals()), null, time);
+        this(topology, connecting(topology, config.originals(), null, time));
     }
 
-    /** Creates an application from Splashdam's form of the settings. Kafka Streams does not have this constructor. */
-    public KafkaStreams(Topology topology, AppConfig config) {
-        this(topology, config, null, Time.SYSTEM);
+    /**
+     * Creates an application on a given log, usually {@code Embedded.on(splashdam)}. It ignores {@code
+     * bootstrap.servers}. An embedded broker closes its applications before it stops. Kafka Streams does not have this
+     * constructor.
+     *
+     * @throws ConfigException if a setting is invalid
+     */
+    public KafkaStreams(ProcessorTopology topology, StreamsConfig config, LogClient log) {
+        this(topology, InstanceContext.on(log, new AppSettings(Topology.settingsFor(topology, config.originals()))));
     }
 
-    private KafkaStreams(Topology topology, AppConfig config, @Nullable KafkaClientSupplier clientSupplier, Time time) {
-        Artifact.checkClassPath();
-        // Kafka Streams reports invalid settings before the start.
-        MemberSettingsParser.parse(config, topology.snapshot());
-        Object bootstrap = config.given().get(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG);
-        if (bootstrap == null) {
-            throw new ConfigException("bootstrap.servers is missing: expected host:port of a broker");
-        }
-        String servers = bootstrap instanceof Collection<?> list
-                ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
-                : bootstrap.toString();
-        InstanceContext context = InstanceContext.of(
-                config,
-                config.applicationId() + "-" + UUID.randomUUID(),
-                true,
-                () -> Instant.ofEpochMilli(time.milliseconds()));
-        clients = new KafkaClients(
-                clientSupplier != null ? clientSupplier : configuredSupplier(config.given()), context.ids());
-        metrics = context.metrics();
-        app = new StreamsApp(topology, config, KafkaCluster.at(servers, Map.of(), clients), context);
+    /** Creates an application on a given log from properties. Kafka Streams does not have this constructor. */
+    public KafkaStreams(ProcessorTopology topology, Properties properties, LogClient log) {
+        this(topology, new StreamsConfig(properties), log);
+    }
+
+    private KafkaStreams(ProcessorTopology topology, InstanceContext context) {
+        app = new Lifecycle(topology, context);
+        queries = new AppQueries(app);
         topologyMetadata = new StoreSources(app.topology());
-        InstanceMetrics.add(
-                context, app, topology.describe().toString(), this::state, app::aliveThreads, app::failedThreads);
+        InstanceMetrics.add(app);
     }
 
-    private static AppConfig parse(Topology topology, Map<?, ?> settings) {
-        StreamsSettings parser = StreamsSettings.of(settings, topology.settingOverrides());
-        try {
-            return parser.config();
-        } catch (IllegalArgumentException e) {
-            ConfigException invalid = new ConfigException(e.getMessage());
-            invalid.initCause(e);
-            throw invalid;
-        }
-    }
-
-    private static KafkaClientSupplier configuredSupplier(Map<String, Object> settings) {
-        String key = StreamsConfig.DEFAULT_CLIENT_SUPPLIER_CONFIG;
-        Object chosen = settings.getOrDefault(key, DefaultKafkaClientSupplier.class);
-        KafkaClientSupplier supplier = HandlerSettings.instantiate(
-                key, chosen instanceof Class<?> type ? type.getName() : chosen.toString(), KafkaClientSupplier.class);
-        if (supplier instanceof Configurable configurable) {
-            configurable.configure(settings);
-        }
-        return supplier;
+    private static InstanceContext connecting(
+            Topology topology, Map<?, ?> settings, @Nullable KafkaClientSupplier supplier, Time time) {
+        return InstanceContext.connecting(
+                new AppSettings(Topology.settingsFor(topology, settings)),
+                supplier,
+                () -> Instant.ofEpochMilli(time.milliseconds()));
     }
 
     /**
      * Returns the metrics of the instance, its threads, its tasks, their stores and the clients that are open now, and
-     * those that processors have added.
+     * those that processors have added. On a given log, the built-in ones are recorded only if {@code
+     * metrics.recording.level} or {@code metric.reporters} is set.
      */
     public Map<MetricName, ? extends Metric> metrics() {
-        Map<MetricName, Metric> all = new HashMap<>(clients.metrics());
-        all.putAll(metrics.metrics());
+        Map<MetricName, Metric> all = new HashMap<>(app.context().clients().metrics());
+        all.putAll(app.context().metrics().metrics());
         return Collections.unmodifiableMap(all);
     }
 
@@ -270,39 +252,37 @@ public class KafkaStreams implements AutoCloseable {
         if (!state().isRunningOrRebalancing()) {
             throw new IllegalStateException("Expected an application that runs, but it is " + state());
         }
-        return clients.instanceIds(timeout);
+        return app.context().clients().instanceIds(timeout);
     }
 
     /**
-     * Starts the application, and returns without waiting for the cluster. A missing topic or serde is reported to the
-     * uncaught exception handler. If the topology has global stores, this method blocks until they are restored.
+     * Starts the application, and returns while stores may still be restored.
      *
-     * @throws io.splashdam.streams.errors.StreamsException if the serde or the topic of a global store is missing, or
-     *     the state directory cannot be used
+     * <p>With {@code bootstrap.servers}, it does not wait for the cluster. A missing topic or serde is then reported to
+     * the uncaught exception handler. If the topology has global stores, this method blocks until they are restored.
+     * On a given log, it checks topics and serdes at once.
+     *
+     * @throws io.splashdam.streams.errors.StreamsException if one of these checks fails, the serde or the topic of a
+     *     global store is missing, or the state directory cannot be used
      * @throws IllegalStateException if it has been started before
      */
     public void start() {
-        try {
-            app.startInBackground();
-        } catch (StartFailure e) {
-            throw KafkaExceptions.of(e);
-        }
+        app.start();
     }
 
     /** Sets the listener for changes of the state, or none for null. Must be called before {@link #start}. */
     public void setStateListener(@Nullable StateListener listener) {
-        app.expectCreated();
-        app.clientStates().setListener(listener);
+        app.setStateListener(listener);
     }
 
     /** Sets the listener for the restoration of stores, or none for null. Must be called before {@link #start}. */
     public void setGlobalStateRestoreListener(@Nullable StateRestoreListener listener) {
-        app.setGlobalStateRestoreListener(listener != null ? listener : new StateRestoreListener() {});
+        app.setRestoreListener(listener != null ? listener : new StateRestoreListener() {});
     }
 
     /** Sets the listener for the updates of standby tasks, or none for null. Must be called before {@link #start}. */
     public void setStandbyUpdateListener(@Nullable StandbyUpdateListener standbyListener) {
-        app.setStandbyUpdateListener(standbyListener);
+        app.setStandbyListener(standbyListener);
     }
 
     /** Sets the handler that decides whether a failed thread is replaced. Must be called before {@link #start}. */
@@ -312,12 +292,12 @@ public class KafkaStreams implements AutoCloseable {
 
     /** Commits and stops processing. Stores can still be queried, and the state does not change. */
     public void pause() {
-        app.pause();
+        app.setPaused(true);
     }
 
     /** Continues processing after {@link #pause}. */
     public void resume() {
-        app.resume();
+        app.setPaused(false);
     }
 
     /** Returns true if processing is paused. */
@@ -327,12 +307,7 @@ public class KafkaStreams implements AutoCloseable {
 
     /** Returns the current state. */
     public State state() {
-        return app.clientStates().state();
-    }
-
-    /** Returns a key-value store for queries; see {@link StreamsApp#store}. Kafka Streams does not have this method. */
-    public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
-        return app.store(name);
+        return app.state();
     }
 
     /**
@@ -344,7 +319,7 @@ public class KafkaStreams implements AutoCloseable {
     public <T> T store(StoreQueryParameters<T> storeQueryParameters) {
         expectStarted();
         StoreQueries.expectStore(app.topology(), storeQueryParameters.storeName());
-        return app.queries(storeQueryParameters.storeName()).view(storeQueryParameters);
+        return queries.of(storeQueryParameters.storeName()).view(storeQueryParameters);
     }
 
     /**
@@ -358,7 +333,7 @@ public class KafkaStreams implements AutoCloseable {
             throw new StreamsStoppedException("The application is " + state() + " and cannot answer queries any more");
         }
         expectStarted();
-        return app.queries(request.getStoreName()).run(request);
+        return queries.of(request.getStoreName()).run(request);
     }
 
     /** Returns true between the start and the shutdown. */
@@ -408,8 +383,8 @@ public class KafkaStreams implements AutoCloseable {
     public <K> @Nullable KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, Headers headers, Serializer<K> keySerializer) {
         return metadataForKey(storeName, count -> {
-            byte[] bytes =
-                    keySerializer.serialize(app.topology().storeTopic(app.applicationId(), storeName), headers, key);
+            byte[] bytes = keySerializer.serialize(
+                    app.topology().storeTopic(app.context().settings().applicationId(), storeName), headers, key);
             return PartitionHash.partition(bytes, 0, bytes.length, count);
         });
     }
@@ -439,7 +414,7 @@ public class KafkaStreams implements AutoCloseable {
 
     /** Returns the threads of this instance with their tasks, and the offsets that they know. */
     public Set<ThreadMetadata> metadataForLocalThreads() {
-        return state().isRunningOrRebalancing() ? app.started().threadMetadata() : Set.of();
+        return state().isRunningOrRebalancing() ? app.started().reports().threadMetadata() : Set.of();
     }
 
     /**
@@ -447,7 +422,7 @@ public class KafkaStreams implements AutoCloseable {
      * being restored. Requests the end offsets from the brokers.
      */
     public Map<String, Map<Integer, LagInfo>> allLocalStorePartitionLags() {
-        return state().isRunningOrRebalancing() ? app.started().lags() : Map.of();
+        return state().isRunningOrRebalancing() ? app.started().reports().lags() : Map.of();
     }
 
     /**
@@ -456,9 +431,7 @@ public class KafkaStreams implements AutoCloseable {
      */
     public Optional<String> addStreamThread() {
         try {
-            Optional<String> added = app.addStreamThread();
-            app.clientStates().deliver();
-            return added;
+            return app.addStreamThread();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -493,17 +466,13 @@ public class KafkaStreams implements AutoCloseable {
      * @throws IllegalStateException if the application is running
      */
     public void cleanUp() {
-        try {
-            app.cleanUp();
-        } catch (StartFailure e) {
-            throw KafkaExceptions.of(e);
-        }
+        app.cleanUp();
     }
 
     /** Commits, stops all threads, and waits for them. */
     @Override
     public void close() {
-        app.close(FOREVER);
+        app.close(FOREVER, true);
     }
 
     /** Commits and stops all threads. Returns false if they have not ended in time. */
@@ -532,12 +501,83 @@ public class KafkaStreams implements AutoCloseable {
         if (timeout.isNegative()) {
             throw new IllegalArgumentException("Timeout can't be negative.");
         }
-        return app.close(
-                io.splashdam.streams.CloseOptions.timeout(timeout).withGroupMembershipOperation(options.operation));
+        return app.close(timeout, options.operation != GroupMembershipOperation.REMAIN_IN_GROUP);
     }
 
-    /** Returns the application, which has further methods. Kafka Streams does not have this method. */
-    public StreamsApp app() {
+    // Kafka Streams does not have the following methods.
+
+    /** Returns the exception that has stopped the application, or that has occurred while it was closed, or null. */
+    public @Nullable Throwable failure() {
+        return app.failure();
+    }
+
+    /** Waits until the application has the expected state or has ended. Returns true if it has the expected state. */
+    public boolean await(State expected, Duration timeout) throws InterruptedException {
+        return app.await(expected, timeout);
+    }
+
+    /**
+     * Waits until the application has been closed.
+     *
+     * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
+     */
+    public void awaitEnd() throws InterruptedException {
+        app.awaitEnd();
+    }
+
+    /**
+     * Waits until all records that are in the source topics now have been processed and committed, and the stores
+     * have been restored. It does not wait for later records of global stores. Returns false on timeout, or if the
+     * application has ended.
+     */
+    public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
+        return new CatchUp(app).await(timeout);
+    }
+
+    /**
+     * Closes all windows and forwards everything that waits for time to advance, as if the input had ended. This
+     * includes suppressed changes and the unmatched records of left and outer joins. It applies to the tasks of this
+     * instance, and should follow {@link #awaitCaughtUp}.
+     *
+     * <p>The windows remain closed, so that records for them are late in a later run.
+     *
+     * @return true if everything has been committed in time; otherwise the next call continues
+     */
+    public boolean endInput(Duration timeout) throws InterruptedException {
+        return new CatchUp(app).endInput(timeout);
+    }
+
+    /**
+     * Returns the number of records that each task has dropped since it was created, like Kafka Streams' {@code
+     * dropped-records-total}. Empty if the application does not run.
+     */
+    public Map<String, Long> droppedRecords() {
+        return state().isRunningOrRebalancing() ? app.started().reports().droppedRecords() : Map.of();
+    }
+
+    /**
+     * Returns a read-only view of a key-value store of the running application. Its methods read on the caller's
+     * thread. They throw an {@link io.splashdam.streams.errors.InvalidStateStoreException} while the store is being
+     * restored.
+     *
+     * @throws IllegalArgumentException if there is no such store
+     */
+    public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
+        return queries.store(name);
+    }
+
+    /** Returns a read-only view of a window store, like {@link #store(String)}. */
+    public <K, V> ReadOnlyWindowStore<K, V> windowStore(String name) {
+        return queries.windowStore(name);
+    }
+
+    /** Returns a read-only view of a session store, like {@link #store(String)}. */
+    public <K, V> ReadOnlySessionStore<K, V> sessionStore(String name) {
+        return queries.sessionStore(name);
+    }
+
+    /** Returns the engine's side of the application, for tools such as the HTTP server. It may change at any time. */
+    public Lifecycle internals() {
         return app;
     }
 }

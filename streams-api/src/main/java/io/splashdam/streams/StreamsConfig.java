@@ -1,6 +1,8 @@
 package io.splashdam.streams;
 
 import io.splashdam.streams.engine.kafka.ClientConfigs;
+import io.splashdam.streams.engine.settings.SettingDefinitions;
+import io.splashdam.streams.engine.settings.SettingRules;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
@@ -8,8 +10,11 @@ import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.processor.TimestampExtractor;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -20,17 +25,24 @@ import org.apache.kafka.common.serialization.Serde;
 /**
  * Holds the settings of a {@link KafkaStreams} application with their types and defaults. Immutable.
  *
- * <p>{@link AppConfig} describes the settings that have an effect.
+ * <pre>{@code
+ * StreamsConfig config = StreamsConfig.of("word-count")
+ *         .with("state.dir", Path.of("state"))
+ *         .with("default.value.serde", Serdes.String());
+ * }</pre>
+ *
+ * <p>The names are those of Kafka Streams and of Kafka's clients; the README of {@code streams-api} lists those that
+ * Splashdam adds. Except in the artifact that replaces Kafka Streams, sizes may have a unit ({@code 64mb}), and a serde
+ * or a handler may stand in place of its class. All threads share such an object.
  */
 public class StreamsConfig extends AbstractConfig implements SettingNames {
-    private static final ConfigDef TYPES = SettingTypes.create();
+    private static final ConfigDef TYPES = SettingDefinitions.ofProfile();
 
     /**
      * Parses settings.
      *
-     * @throws ConfigException if {@code application.id} or {@code bootstrap.servers} is missing, or a value is
-     *     invalid
-     * @throws IllegalArgumentException if transactions would time out before they are committed
+     * @throws ConfigException if {@code application.id} is missing, or a value is invalid. The artifact that replaces
+     *     Kafka Streams also requires {@code bootstrap.servers}
      */
     public StreamsConfig(Map<?, ?> settings) {
         this(settings, false);
@@ -38,8 +50,41 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
 
     /** Parses settings, and logs them if {@code doLog} is true. */
     protected StreamsConfig(Map<?, ?> settings, boolean doLog) {
-        super(TYPES, settings, doLog);
+        super(TYPES, flattened(settings), doLog);
         SettingRules.check(this);
+    }
+
+    /** Includes the defaults of {@link Properties}, leaves out nulls, and turns a path into text. */
+    static Map<String, Object> flattened(Map<?, ?> settings) {
+        Map<String, Object> all = new HashMap<>();
+        if (settings instanceof Properties properties) {
+            properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
+        }
+        settings.forEach((name, value) -> all.put(name.toString(), value));
+        all.values().removeIf(Objects::isNull);
+        all.computeIfPresent(STATE_DIR_CONFIG, (name, value) -> value instanceof Path path ? path.toString() : value);
+        return all;
+    }
+
+    /** Returns the default settings of an application. Kafka Streams does not have this method. */
+    public static StreamsConfig of(String applicationId) {
+        return new StreamsConfig(Map.of(APPLICATION_ID_CONFIG, applicationId));
+    }
+
+    /**
+     * Returns a copy in which a setting has another value. Kafka Streams does not have this method.
+     *
+     * @throws ConfigException if the value is invalid
+     */
+    public StreamsConfig with(String name, Object value) {
+        Map<String, Object> changed = new HashMap<>(originals());
+        changed.put(name, value);
+        return new StreamsConfig(changed);
+    }
+
+    /** Returns {@code application.id}. Kafka Streams does not have this method. */
+    public String applicationId() {
+        return getString(APPLICATION_ID_CONFIG);
     }
 
     @Override
@@ -136,6 +181,9 @@ public class StreamsConfig extends AbstractConfig implements SettingNames {
     private Serde<?> serde(String key, boolean isKey) {
         if (getClass(key) == null) {
             throw new ConfigException("There is no default serde; set " + key);
+        }
+        if (originals().get(key) instanceof Serde<?> given) {
+            return given;
         }
         try {
             Serde<?> serde = getConfiguredInstance(key, Serde.class);

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -17,7 +18,6 @@ import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,14 +82,17 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
         return config != null && config.ensureExplicitInternalResourceNaming;
     }
 
-    /** Returns the settings of the application that this topology overrides. */
-    Map<String, Object> settingOverrides() {
-        Map<String, Object> overrides = new HashMap<>(config == null ? Map.of() : config.taskOverrides());
-        if (!globals().isEmpty() && subTopologies().isEmpty()) {
-            // No stream thread is started, so the setting has no effect. Applications often set it to 0.
-            overrides.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1);
+    /** Parses the settings of an application that runs a topology, which may override some of them. */
+    static StreamsConfig settingsFor(ProcessorTopology topology, Map<?, ?> settings) {
+        Map<String, Object> all = StreamsConfig.flattened(settings);
+        if (topology instanceof Topology built && built.config != null) {
+            all.putAll(built.config.taskOverrides());
         }
-        return overrides;
+        if (!topology.globals().isEmpty() && topology.subTopologies().isEmpty()) {
+            // No stream thread is started, so the setting has no effect. Applications often set it to 0.
+            all.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1);
+        }
+        return new StreamsConfig(all);
     }
 
     /** Adds a source that reads topics. */

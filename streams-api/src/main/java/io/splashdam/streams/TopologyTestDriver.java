@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.runtime.SourceBatch;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.StoreViews;
 import io.splashdam.streams.engine.stores.TableFormats;
@@ -137,28 +138,24 @@ public class TopologyTestDriver implements Closeable {
                         .toEpochMilli());
     }
 
-    private static AppConfig parsed(Topology topology, Properties settings) {
-        Properties all = new Properties(settings);
-        all.putAll(settings);
-        all.putAll(topology.settingOverrides());
-        if (all.getProperty(StreamsConfig.APPLICATION_ID_CONFIG) == null) {
-            all.put(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION);
-        }
-        return AppConfig.parse(all);
+    private static AppSettings parsed(Topology topology, Properties settings) {
+        Map<String, Object> all = StreamsConfig.flattened(settings);
+        all.putIfAbsent(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION);
+        all.putIfAbsent(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "none:1");
+        return new AppSettings(Topology.settingsFor(topology, all));
     }
 
-    private TopologyTestDriver(ProcessorTopology topology, AppConfig settings, long initialMs) {
+    private TopologyTestDriver(ProcessorTopology topology, AppSettings settings, long initialMs) {
         this(
                 topology,
                 new EngineConfig(
                                 settings.applicationId(),
-                                new DefaultSerdes(
-                                        settings.defaultKeySerde(), settings.defaultValueSerde(), settings.given()),
+                                settings.serdes(),
                                 OffsetReset.EARLIEST,
                                 settings.maxCacheBytes(),
                                 Long.MAX_VALUE)
                         .withHandlers(settings.handlers()),
-                settings.defaultTimestampExtractor(),
+                settings.timestampExtractor(),
                 initialMs);
     }
 

@@ -36,17 +36,13 @@ class ArchitectureTest {
             .and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
 
     private static final List<String> ENTRY_CLASSES = List.of(
-            "AppConfig",
             "Application",
             "JsonSerde",
             "KafkaStreams",
             "MockProcessorContext",
             "QueryableStoreTypes",
-            "SettingRules",
-            "SettingTypes",
             "SimpleSerde",
             "Stores",
-            "StreamsApp",
             "StreamsBuilder",
             "StreamsConfig",
             "TestInputTopic",
@@ -59,7 +55,7 @@ class ArchitectureTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("http"),
             Set.of("engine.app", "engine.testing"),
-            Set.of("embedded"),
+            Set.of("embedded", "engine.settings"),
             Set.of("engine.kafka"),
             Set.of("engine.runtime"),
             Set.of("engine.assignment", "engine.dsl"),
@@ -113,13 +109,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.splashdam.streams.engine.app")
             .should()
             .dependOnClassesThat()
-            .belongToAnyOf(
-                    StreamsApp.class,
-                    KafkaStreams.class,
-                    AppConfig.class,
-                    TopologyTestDriver.class,
-                    StreamsBuilder.class,
-                    Topology.class);
+            .belongToAnyOf(KafkaStreams.class, TopologyTestDriver.class, StreamsBuilder.class, Topology.class);
 
     @ArchTest
     static final ArchRule onlyEntryPointsOfTheApiRunTopologies = noClasses()

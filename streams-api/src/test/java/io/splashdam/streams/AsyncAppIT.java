@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
@@ -68,8 +69,8 @@ class AsyncAppIT {
         return answer;
     }
 
-    private AppConfig config() {
-        return AppConfig.of("ask").withStateDir(temp.resolve("state")).withCommitIntervalMs(50);
+    private StreamsConfig config() {
+        return StreamsConfig.of("ask").with("state.dir", temp.resolve("state")).with("commit.interval.ms", 50);
     }
 
     private static Splashdam withTopics(Splashdam splashdam, int partitions) {
@@ -94,7 +95,7 @@ class AsyncAppIT {
                 .mapAsync((key, value, call) -> ask(value), how)
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), partitions);
-                StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             Lines lines = new Lines(splashdam.client());
             write(lines, records);
             app.start();
@@ -159,7 +160,7 @@ class AsyncAppIT {
                 .peek((key, value) -> released.decrementAndGet())
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
-                StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             Lines lines = new Lines(splashdam.client());
             lines.writeKeys("in", 300);
 
@@ -188,7 +189,7 @@ class AsyncAppIT {
                         .withValueSerde(STRING));
         counted.to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 2);
-                StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             write(new Lines(splashdam.client()), RECORDS);
             app.start();
             assertThat(app.awaitCaughtUp(PATIENCE)).as("caught up").isTrue();
@@ -212,7 +213,7 @@ class AsyncAppIT {
                         Async.unordered().withMaxInFlight(10).withTimeout(Duration.ofMinutes(5)))
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
-                StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             Lines lines = new Lines(splashdam.client());
             write(lines, RECORDS);
             app.start();
@@ -238,7 +239,7 @@ class AsyncAppIT {
                 })
                 .to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = withTopics(Splashdam.inMemory(), 1);
-                StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             Lines lines = new Lines(splashdam.client());
             lines.writeByKey("in", "k", "v");
             app.start();
@@ -278,7 +279,7 @@ class AsyncAppIT {
             }
         }
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                StreamsApp app = new StreamsApp(asking(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(asking(), config(), Embedded.on(splashdam))) {
             app.start();
             assertThat(app.awaitCaughtUp(PATIENCE)).as("caught up").isTrue();
             Lines lines = new Lines(splashdam.client());
@@ -328,10 +329,15 @@ class AsyncAppIT {
             Path temp = Path.of(args[0]);
             Random random = new Random(Long.parseLong(args[1]));
             Splashdam splashdam = withTopics(Splashdam.open(temp.resolve("data")), 2);
-            AppConfig config =
-                    AppConfig.of("ask").withStateDir(temp.resolve("state")).withCommitIntervalMs(20);
-            StreamsApp app = new StreamsApp(asking(), config, Embedded.on(splashdam));
-            app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
+            StreamsConfig config = StreamsConfig.of("ask")
+                    .with("state.dir", temp.resolve("state"))
+                    .with("commit.interval.ms", 20);
+            KafkaStreams app = new KafkaStreams(asking(), config, Embedded.on(splashdam));
+            app.setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(3);
+                }
+            });
             app.start();
             System.out.println("started");
             Lines lines = new Lines(splashdam.client());

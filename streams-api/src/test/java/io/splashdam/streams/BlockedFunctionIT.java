@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.http.StateServer;
@@ -65,7 +66,7 @@ class BlockedFunctionIT {
     private final Semaphore released = new Semaphore(0);
     private final Map<String, String> settings = new HashMap<>();
     private volatile Runnable inProcessor = () -> {};
-    private StreamsApp app;
+    private KafkaStreams app;
 
     @BeforeEach
     void prepare() {
@@ -142,7 +143,7 @@ class BlockedFunctionIT {
 
     @Test
     void blockedStateListenerDelaysNeitherQueriesNorClose() {
-        app = new StreamsApp(topology(), AppConfig.parse(settings), Embedded.on(splashdam));
+        app = new KafkaStreams(topology(), new StreamsConfig(settings), Embedded.on(splashdam));
         app.setStateListener((to, from) -> pass(to.name()));
 
         block("RUNNING", app::start);
@@ -218,7 +219,7 @@ class BlockedFunctionIT {
         assertThat(streams.queryMetadataForKey("latest", key, new StringSerializer()))
                 .returns(partition, KeyQueryMetadata::partition);
         streams.metrics().values().forEach(metric -> metric.metricValue());
-        assertThat(streams.app().droppedRecords()).hasSize(2);
+        assertThat(streams.droppedRecords()).hasSize(2);
         assertThat(streams.state()).isEqualTo(KafkaStreams.State.RUNNING);
     }
 
@@ -306,15 +307,15 @@ class BlockedFunctionIT {
     }
 
     private void startEmbedded() {
-        app = new StreamsApp(topology(), AppConfig.parse(settings), Embedded.on(splashdam));
+        app = new KafkaStreams(topology(), new StreamsConfig(settings), Embedded.on(splashdam));
         app.start();
         until(() -> app.state() == State.RUNNING);
     }
 
     private KafkaStreams startOverTcp() {
         settings.put("bootstrap.servers", splashdam.listen(0));
-        KafkaStreams streams = new KafkaStreams(topology(), AppConfig.parse(settings));
-        app = streams.app();
+        KafkaStreams streams = new KafkaStreams(topology(), new StreamsConfig(settings));
+        app = streams;
         streams.start();
         until(() -> streams.metadataForLocalThreads().stream()
                         .noneMatch(thread -> thread.activeTasks().isEmpty())

@@ -88,8 +88,8 @@ class ChangedStoreIT {
         Objects.requireNonNull(KINDS.get(kind))
                 .accept(builder.stream(applicationId + "-in", Consumed.with(Serdes.String(), Serdes.String()))
                         .groupByKey(Grouped.with(Serdes.String(), Serdes.String())));
-        AppConfig config = AppConfig.of(applicationId).withStateDir(temp.resolve("state"));
-        try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam))) {
+        StreamsConfig config = StreamsConfig.of(applicationId).with("state.dir", temp.resolve("state"));
+        try (KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam))) {
             if (isStateDeleted) {
                 app.cleanUp();
             }

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -102,7 +103,7 @@ class ClientPlugInsIT {
     @CsvSource({"STANDALONE, classic", "MEMBER, classic", "MEMBER, streams"})
     void aConsumerInterceptorDropsReplacesAndAddsRecords(Mode mode, String protocol) throws Exception {
         rig.lines.write("in", 0, "a", "drop", "b,c", "d");
-        StreamsApp app = rig.start(
+        KafkaStreams app = rig.start(
                 mode, Rig::copy, "consumer.interceptor.classes", Splitting.class.getName(), "group.protocol", protocol);
         Rig.catchUp(app);
         rig.lines.write("in", 0, "drop");
@@ -117,7 +118,7 @@ class ClientPlugInsIT {
         rig.lines.writeByKey("everywhere", "k", "global,drop");
         rig.lines.writeByKey("app-table-changelog", "k", "12345678restored,drop");
 
-        StreamsApp app = rig.start(
+        KafkaStreams app = rig.start(
                 Mode.STANDALONE,
                 builder -> {
                     builder.table("in", Materialized.as("table"));

@@ -27,15 +27,15 @@ class DamagedStateIT {
     @TempDir
     Path temp;
 
-    private StreamsApp start(Splashdam splashdam) {
+    private KafkaStreams start(Splashdam splashdam) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
                 .groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
                 .count(Materialized.<String, Long, KeyValueStore<Bytes, byte[]>>as("counts"))
                 .toStream()
                 .to("out", Produced.with(Serdes.String(), Serdes.Long()));
-        AppConfig config = AppConfig.of("words").withStateDir(temp.resolve("state"));
-        StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+        StreamsConfig config = StreamsConfig.of("words").with("state.dir", temp.resolve("state"));
+        KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam));
         app.start();
         return app;
     }
@@ -43,7 +43,7 @@ class DamagedStateIT {
     private void countAll(Splashdam splashdam, long expected) throws InterruptedException {
         Lines lines = new Lines(splashdam.client());
         lines.writeKeys("in", KEYS);
-        try (StreamsApp app = start(splashdam)) {
+        try (KafkaStreams app = start(splashdam)) {
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))
                     .as("%s", app.failure())
                     .isTrue();

@@ -5,10 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.errors.DeadLetter;
-import io.splashdam.streams.errors.ExceptionHandlers;
-import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.errors.LogAndContinueProductionExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
@@ -69,16 +68,15 @@ class DeadLettersIT {
         return text;
     }
 
-    static AppConfig config(Path temp) {
-        return AppConfig.of("letters")
-                .withStateDir(temp.resolve("state"))
-                .withCommitIntervalMs(20)
-                .withStateFlushIntervalMs(300)
-                .withHandlers(new ExceptionHandlers(
-                        new LogAndContinueExceptionHandler(),
-                        new LogAndContinueProcessingExceptionHandler(),
-                        new LogAndContinueProductionExceptionHandler(),
-                        "dead"));
+    static StreamsConfig config(Path temp) {
+        return StreamsConfig.of("letters")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 20)
+                .with("state.flush.interval.ms", 300)
+                .with("deserialization.exception.handler", "continue")
+                .with("processing.exception.handler", new LogAndContinueProcessingExceptionHandler())
+                .with("production.exception.handler", LogAndContinueProductionExceptionHandler.class)
+                .with("errors.dead.letter.queue.topic.name", "dead");
     }
 
     static void createTopics(Splashdam splashdam) {
@@ -90,7 +88,7 @@ class DeadLettersIT {
     @Test
     void neighboursOfWhatIsLeftOutAreCountedOnce() {
         try (Splashdam splashdam = Splashdam.inMemory();
-                StreamsApp app = new StreamsApp(topology(), config(temp), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam))) {
             createTopics(splashdam);
             Lines lines = new Lines(splashdam.client());
             lines.write(0, "a b #1 a", "!2 a", "b c", "$3 a #4");
@@ -121,7 +119,7 @@ class DeadLettersIT {
                 .mapValues(line -> line.repeat(1000))
                 .to("small", Produced.with(STRING, STRING));
         try (Splashdam splashdam = Splashdam.inMemory();
-                StreamsApp app = new StreamsApp(builder.build(), config(temp), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(builder.build(), config(temp), Embedded.on(splashdam))) {
             createTopics(splashdam);
             splashdam.client().createTopicIfAbsent("small", 1, Map.of("max.message.bytes", "5000"));
             Lines lines = new Lines(splashdam.client());
@@ -162,7 +160,7 @@ class DeadLettersIT {
             }
         }
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                StreamsApp app = new StreamsApp(topology(), config(temp), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam))) {
             app.start();
             awaitCounts(app, splashdam);
             assertThat(WordCountAppIT.table(app)).as("seed %d", seed).isEqualTo(counted(splashdam, word -> true));
@@ -201,7 +199,7 @@ class DeadLettersIT {
         return counts;
     }
 
-    private static void awaitCounts(StreamsApp app, Splashdam splashdam) {
+    private static void awaitCounts(KafkaStreams app, Splashdam splashdam) {
         Map<String, Long> expected = counted(splashdam, word -> true);
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(app.state()).isEqualTo(State.RUNNING));
@@ -230,8 +228,12 @@ class DeadLettersIT {
             Random random = new Random(Long.parseLong(args[1]));
             Splashdam splashdam = Splashdam.open(temp.resolve("data"));
             createTopics(splashdam);
-            StreamsApp app = new StreamsApp(topology(), config(temp), Embedded.on(splashdam));
-            app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
+            KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam));
+            app.setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(3);
+                }
+            });
             app.start();
             System.out.println("started");
             Lines lines = new Lines(splashdam.client());

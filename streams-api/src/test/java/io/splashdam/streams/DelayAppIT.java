@@ -68,8 +68,10 @@ class DelayAppIT {
         return builder.build();
     }
 
-    private static AppConfig config(Path temp) {
-        return AppConfig.of("delay").withStateDir(temp.resolve("state")).withCommitIntervalMs(20);
+    private static StreamsConfig config(Path temp) {
+        return StreamsConfig.of("delay")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 20);
     }
 
     private static Splashdam open(Path temp) {
@@ -107,7 +109,7 @@ class DelayAppIT {
             }
         }
         try (Splashdam splashdam = open(temp);
-                StreamsApp app = new StreamsApp(topology(), config(temp), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam))) {
             app.start();
             Lines lines = new Lines(splashdam.client());
             List<String> written = lines.values("in");
@@ -137,8 +139,12 @@ class DelayAppIT {
         public static void main(String[] args) {
             Path temp = Path.of(args[0]);
             Splashdam splashdam = open(temp);
-            StreamsApp app = new StreamsApp(topology(), config(temp), Embedded.on(splashdam));
-            app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
+            KafkaStreams app = new KafkaStreams(topology(), config(temp), Embedded.on(splashdam));
+            app.setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(3);
+                }
+            });
             app.start();
             System.out.println("started");
             Lines lines = new Lines(splashdam.client());

@@ -7,7 +7,6 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -99,11 +98,11 @@ class EndOfInputIT {
             throws InterruptedException {
         Lines lines = new Lines(splashdam.client());
         int before = lines.values("out").size();
-        AppConfig config = AppConfig.of("ending")
-                .withStateDir(temp.resolve("state"))
-                .withGuarantee(ProcessingGuarantee.EXACTLY_ONCE)
-                .withExchange(exchange);
-        try (StreamsApp app = new StreamsApp(topology(isByWatermark), config, logClient)) {
+        StreamsConfig config = StreamsConfig.of("ending")
+                .with("state.dir", temp.resolve("state"))
+                .with("processing.guarantee", "exactly_once")
+                .with("exchange", exchange.name());
+        try (KafkaStreams app = new KafkaStreams(topology(isByWatermark), config, logClient)) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))
                     .as("%s", app.failure())

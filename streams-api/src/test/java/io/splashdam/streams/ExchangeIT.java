@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -45,13 +46,13 @@ class ExchangeIT {
         splashdam.close();
     }
 
-    private StreamsApp app(Topology topology, Exchange exchange, String stateDir) {
-        AppConfig config = AppConfig.of("word-count")
-                .withStateDir(temp.resolve(stateDir))
-                .withCommitIntervalMs(20)
-                .withExchange(exchange)
-                .withPurgeIntervalMs(50);
-        return new StreamsApp(topology, config, Embedded.on(splashdam));
+    private KafkaStreams app(Topology topology, Exchange exchange, String stateDir) {
+        StreamsConfig config = StreamsConfig.of("word-count")
+                .with("state.dir", temp.resolve(stateDir))
+                .with("commit.interval.ms", 20)
+                .with("exchange", exchange.name())
+                .with("repartition.purge.interval.ms", 50);
+        return new KafkaStreams(topology, config, Embedded.on(splashdam));
     }
 
     private void awaitCounts(Map<String, Long> expected) {
@@ -63,7 +64,7 @@ class ExchangeIT {
     @Test
     void wordsAreCountedThroughATopicThatIsPurged() throws Exception {
         String topic = "word-count-counts-repartition";
-        try (StreamsApp app = app(WordCountAppIT.wordCount(), Exchange.TOPIC, "state")) {
+        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.TOPIC, "state")) {
             app.start();
             new Lines(splashdam.client()).write(0, "a b a", "b c");
             new Lines(splashdam.client()).write(2, "c");
@@ -84,15 +85,15 @@ class ExchangeIT {
     @ParameterizedTest
     @EnumSource
     void besideMembersOfItsGroupAnInstanceInTheBrokersProcessStops(ProcessingGuarantee guarantee) throws Exception {
-        AppConfig config = AppConfig.of("word-count")
-                .withStateDir(temp.resolve("far"))
-                .withCommitIntervalMs(20)
-                .withExchange(Exchange.TOPIC);
-        try (StreamsApp beside = new StreamsApp(
+        StreamsConfig config = StreamsConfig.of("word-count")
+                .with("state.dir", temp.resolve("far"))
+                .with("commit.interval.ms", 20)
+                .with("exchange", "topic");
+        try (KafkaStreams beside = new KafkaStreams(
                         WordCountAppIT.wordCount(),
-                        config.withStateDir(temp.resolve("beside")).withGuarantee(guarantee),
+                        config.with("state.dir", temp.resolve("beside")).with("processing.guarantee", guarantee.name()),
                         Embedded.on(splashdam));
-                StreamsApp far = new StreamsApp(
+                KafkaStreams far = new KafkaStreams(
                         WordCountAppIT.wordCount(), config, KafkaCluster.at(splashdam.listen(0), Map.of()))) {
             beside.start();
             new Lines(splashdam.client()).write(0, "a b a");
@@ -112,15 +113,15 @@ class ExchangeIT {
 
     @Test
     void anApplicationKeepsItsExchange() {
-        try (StreamsApp app = app(WordCountAppIT.wordCount(), Exchange.TOPIC, "state")) {
+        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.TOPIC, "state")) {
             app.start();
         }
-        try (StreamsApp app = app(WordCountAppIT.wordCount(), Exchange.LOCAL, "state")) {
+        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.LOCAL, "state")) {
             assertThatThrownBy(app::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("were made with exchange=topic, but the setting is exchange=local");
         }
-        try (StreamsApp app = app(WordCountAppIT.wordCount(), Exchange.LOCAL, "elsewhere")) {
+        try (KafkaStreams app = app(WordCountAppIT.wordCount(), Exchange.LOCAL, "elsewhere")) {
             assertThatThrownBy(app::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("Topic word-count-counts-repartition exists")
@@ -143,7 +144,7 @@ class ExchangeIT {
 
     @Test
     void rowsOfATableLeaveOneGroupAndJoinAnother() throws Exception {
-        try (StreamsApp app = app(rowsByGroup(), Exchange.TOPIC, "state")) {
+        try (KafkaStreams app = app(rowsByGroup(), Exchange.TOPIC, "state")) {
             app.start();
             new Lines(splashdam.client()).write(0, "red");
             awaitTable(app, Map.of("red", 1L));
@@ -152,7 +153,7 @@ class ExchangeIT {
         }
     }
 
-    private static void awaitTable(StreamsApp app, Map<String, Long> expected) {
+    private static void awaitTable(KafkaStreams app, Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(WordCountAppIT.table(app)).isEqualTo(expected));
     }

@@ -110,7 +110,7 @@ class ForeignKeyJoinAppIT {
         return last;
     }
 
-    private static Map<String, String> kept(StreamsApp app) {
+    private static Map<String, String> kept(KafkaStreams app) {
         Map<String, String> all = new TreeMap<>();
         try (KeyValueIterator<String, String> entries =
                 app.<String, String>store("kept").all()) {
@@ -122,11 +122,11 @@ class ForeignKeyJoinAppIT {
     @ParameterizedTest
     @CsvSource({"true, LOCAL, 0", "false, LOCAL, 1000000", "false, TOPIC, 0", "true, TOPIC, 1000000"})
     void endsWhereSqlWould(boolean isLeft, Exchange exchange, long cacheBytes) {
-        AppConfig config = AppConfig.of("fk-app")
-                .withStateDir(temp.resolve("state"))
-                .withCommitIntervalMs(5)
-                .withMaxCacheBytes(cacheBytes)
-                .withExchange(exchange);
+        StreamsConfig config = StreamsConfig.of("fk-app")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 5)
+                .with("statestore.cache.max.bytes", cacheBytes)
+                .with("exchange", exchange.name());
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             LocalClient client = splashdam.client();
             client.createTopicIfAbsent("orders", 3, Map.of());
@@ -134,7 +134,7 @@ class ForeignKeyJoinAppIT {
             client.createTopicIfAbsent("out", 2, Map.of());
             for (int run = 0; run < 2; run++) {
                 change(client, 300);
-                try (StreamsApp app = new StreamsApp(topology(isLeft), config, Embedded.on(splashdam))) {
+                try (KafkaStreams app = new KafkaStreams(topology(isLeft), config, Embedded.on(splashdam))) {
                     app.start();
                     change(client, 300);
                     await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -52,13 +53,13 @@ class GlobalTableAppIT {
         splashdam.client().append(topic, partition, builder.build());
     }
 
-    private StreamsApp app(LogClient logClient, StoreKind kind) {
-        return new StreamsApp(
+    private KafkaStreams app(LogClient logClient, String kind) {
+        return new KafkaStreams(
                 topology(),
-                AppConfig.of("global")
-                        .withStateDir(temp.resolve("state"))
-                        .withStore(kind)
-                        .withCommitIntervalMs(5),
+                StreamsConfig.of("global")
+                        .with("state.dir", temp.resolve("state"))
+                        .with("default.dsl.store", kind)
+                        .with("commit.interval.ms", 5),
                 logClient);
     }
 
@@ -76,7 +77,7 @@ class GlobalTableAppIT {
 
     @ParameterizedTest
     @CsvSource({"true, ROCKSDB", "true, IN_MEMORY", "false, ROCKSDB"})
-    void isFilledFirstAndFollowsItsTopicAcrossARestart(boolean isEmbedded, StoreKind kind) {
+    void isFilledFirstAndFollowsItsTopicAcrossARestart(boolean isEmbedded, String kind) {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("cities", 3, Map.of());
             splashdam.client().createTopicIfAbsent("users", 2, Map.of());
@@ -87,7 +88,7 @@ class GlobalTableAppIT {
                 put(splashdam, "users", i % 2, "u" + i, "c" + i);
                 expected.put("city" + i, 1L);
             }
-            try (StreamsApp app = app(logClient(splashdam, isEmbedded), kind)) {
+            try (KafkaStreams app = app(logClient(splashdam, isEmbedded), kind)) {
                 app.start();
                 awaitJoined(splashdam, expected);
                 ReadOnlyKeyValueStore<String, String> kept = app.store("kept");
@@ -104,7 +105,7 @@ class GlobalTableAppIT {
             put(splashdam, "users", 1, "u9", "c9");
             expected.put("founded", 1L);
             expected.put("city9", 2L);
-            try (StreamsApp app = app(logClient(splashdam, isEmbedded), kind)) {
+            try (KafkaStreams app = app(logClient(splashdam, isEmbedded), kind)) {
                 app.start();
                 awaitJoined(splashdam, expected);
                 assertThat(app.<String, String>store("kept").get("c499")).isEqualTo("city499");
@@ -122,9 +123,9 @@ class GlobalTableAppIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("cities", 1, Map.of());
             put(splashdam, "cities", 0, "a", "b");
-            try (StreamsApp app = new StreamsApp(
+            try (KafkaStreams app = new KafkaStreams(
                     builder.build(),
-                    AppConfig.of("global").withStateDir(temp.resolve("state")),
+                    StreamsConfig.of("global").with("state.dir", temp.resolve("state")),
                     Embedded.on(splashdam))) {
                 app.start();
                 assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
@@ -138,7 +139,7 @@ class GlobalTableAppIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("users", 1, Map.of());
             splashdam.client().createTopicIfAbsent("out", 1, Map.of());
-            try (StreamsApp app = app(Embedded.on(splashdam), StoreKind.IN_MEMORY)) {
+            try (KafkaStreams app = app(Embedded.on(splashdam), "in_memory")) {
                 assertThatThrownBy(app::start)
                         .isInstanceOf(StartFailure.class)
                         .hasMessageContaining("cities")

@@ -169,7 +169,7 @@ class GroupAssignmentIT {
                 KafkaStreams two = instance("b", table(), settings)) {
             write("rows", 1_000, "v");
             one.start();
-            await().atMost(PATIENCE).until(() -> one.app().awaitCaughtUp(PATIENCE));
+            await().atMost(PATIENCE).until(() -> one.awaitCaughtUp(PATIENCE));
             two.setStandbyUpdateListener(new RecordingListener());
             two.start();
             awaitActive(two, 1);
@@ -203,14 +203,14 @@ class GroupAssignmentIT {
         try (KafkaStreams first = instance("a", table(), Map.of())) {
             write("rows", 20_000, "v".repeat(1_000));
             first.start();
-            assertThat(first.app().awaitCaughtUp(PATIENCE)).isTrue();
+            assertThat(first.awaitCaughtUp(PATIENCE)).isTrue();
         }
         try (KafkaStreams second = instance("b", table(), Map.of())) {
             second.setGlobalStateRestoreListener(new StateRestoreListener() {
                 @Override
                 public void onBatchRestored(TopicPartition changelog, String store, long last, long count) {
                     second.close(Duration.ZERO);
-                    await().atMost(PATIENCE).until(() -> second.app().aliveThreads() == 0);
+                    await().atMost(PATIENCE).until(() -> second.internals().aliveThreads() == 0);
                 }
 
                 @Override

@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.KStream;
@@ -100,7 +101,7 @@ class GrowingTopicsIT {
     @CsvSource({"EMBEDDED, exactly_once_v2", "EMBEDDED, at_least_once", "STANDALONE, at_least_once"})
     void aPatternOutlivesOneOfItsTopics(Mode mode, String guarantee) throws Exception {
         rig.create("inner");
-        StreamsApp app = rig.start(
+        KafkaStreams app = rig.start(
                 mode,
                 builder -> builder.stream(Pattern.compile("in.*")).repartition().to("out"),
                 "processing.guarantee",
@@ -118,7 +119,7 @@ class GrowingTopicsIT {
 
     @Test
     void aGlobalStoreReadsNewPartitions() throws Exception {
-        StreamsApp app =
+        KafkaStreams app =
                 rig.start(Mode.EMBEDDED, builder -> builder.globalTable("in", Materialized.as("all")), WATCHFUL);
         assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
 
@@ -138,7 +139,7 @@ class GrowingTopicsIT {
     void anApplicationStopsIfKeysWouldLeaveTheirState(boolean isRekeyed, String exchange, String grown, String message)
             throws Exception {
         rig.lines.writeByKey("in", "k", "v");
-        StreamsApp app = rig.start(
+        KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
                 builder -> {
                     KStream<String, String> in = builder.stream("in");

@@ -67,7 +67,8 @@ public class InstancesOfTasksIT {
                     in.write("key-" + i, "value", i);
                 }
             }
-            try (StreamsApp app = new StreamsApp(builder.build(), AppConfig.parse(settings), Embedded.on(splashdam))) {
+            try (KafkaStreams app =
+                    new KafkaStreams(builder.build(), new StreamsConfig(settings), Embedded.on(splashdam))) {
                 app.start();
                 assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
             }

@@ -152,7 +152,7 @@ class KafkaStreamsLifeCycleIT {
                 .count();
         try (KafkaStreams streams = observed(instance("a", splashdam.listen(0), builder.build()), SHUTDOWN_CLIENT)) {
             streams.start();
-            assertThat(streams.app().awaitCaughtUp(PATIENCE)).isTrue();
+            assertThat(streams.awaitCaughtUp(PATIENCE)).isTrue();
         }
         assertThat(failures).isEmpty();
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.File;
 import java.io.IOException;
@@ -60,12 +61,12 @@ class KilledAppIT {
 
     private void check(String run) {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                StreamsApp app = new StreamsApp(WordCountAppIT.wordCount(), config(temp), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(WordCountAppIT.wordCount(), config(temp), Embedded.on(splashdam))) {
             Map<String, Long> expected = new Lines(splashdam.client()).words("lines");
             assertThat(expected).as(run).isNotEmpty();
             app.start();
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> app.state() == State.RUNNING || app.state().hasEnded());
+                    .until(() -> app.state() == State.RUNNING || app.state().hasCompletedShutdown());
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(
                             () -> assertThat(WordCountAppIT.table(app)).as(run).isEqualTo(expected));
@@ -75,11 +76,11 @@ class KilledAppIT {
         }
     }
 
-    private static AppConfig config(Path temp) {
-        return AppConfig.of("word-count")
-                .withStateDir(temp.resolve("state"))
-                .withCommitIntervalMs(20)
-                .withStateFlushIntervalMs(300);
+    private static StreamsConfig config(Path temp) {
+        return StreamsConfig.of("word-count")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 20)
+                .with("state.flush.interval.ms", 300);
     }
 
     /** The process that is killed: writes lines and counts their words until then. */
@@ -92,9 +93,13 @@ class KilledAppIT {
             Splashdam splashdam = Splashdam.open(temp.resolve("data"));
             splashdam.client().createTopicIfAbsent("lines", 3, Map.of());
             splashdam.client().createTopicIfAbsent("counted", 2, Map.of());
-            AppConfig config = config(temp).withThreads(Integer.parseInt(args[2]));
-            StreamsApp app = new StreamsApp(WordCountAppIT.wordCount(), config, Embedded.on(splashdam));
-            app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
+            StreamsConfig config = config(temp).with("num.stream.threads", Integer.parseInt(args[2]));
+            KafkaStreams app = new KafkaStreams(WordCountAppIT.wordCount(), config, Embedded.on(splashdam));
+            app.setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(3);
+                }
+            });
             app.start();
             System.out.println("started");
             Lines lines = new Lines(splashdam.client());

@@ -24,15 +24,15 @@ class LateAfterRestartIT {
     @TempDir
     Path temp;
 
-    private StreamsApp start(Splashdam splashdam) {
+    private KafkaStreams start(Splashdam splashdam) {
         StreamsBuilder builder = new StreamsBuilder();
         KGroupedStream<String, String> in = builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
                 .groupByKey(Grouped.with(Serdes.String(), Serdes.String()));
         in.windowedBy(TimeWindows.ofSizeWithNoGrace(SHORT)).count();
         in.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(SHORT)).count();
         in.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(SHORT)).count();
-        AppConfig config = AppConfig.of("late").withStateDir(temp.resolve("state"));
-        StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+        StreamsConfig config = StreamsConfig.of("late").with("state.dir", temp.resolve("state"));
+        KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam));
         app.start();
         return app;
     }
@@ -44,7 +44,7 @@ class LateAfterRestartIT {
             Lines lines = new Lines(splashdam.client());
             for (long timeMs : new long[] {Duration.ofDays(100).toMillis(), 1_000}) {
                 lines.writeByKey("in", "a", "x", timeMs);
-                try (StreamsApp app = start(splashdam)) {
+                try (KafkaStreams app = start(splashdam)) {
                     assertThat(app.awaitCaughtUp(Duration.ofSeconds(30)))
                             .as("%s", app.failure())
                             .isTrue();

@@ -1,9 +1,11 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -59,15 +61,16 @@ class LifeIT {
         return builder.build();
     }
 
-    private StreamsApp app(int failures) {
-        AppConfig config =
-                AppConfig.of("life").withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
-        StreamsApp app = new StreamsApp(topology(new AtomicInteger(failures)), config, Embedded.on(splashdam));
+    private KafkaStreams app(int failures) {
+        StreamsConfig config = StreamsConfig.of("life")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 5);
+        KafkaStreams app = new KafkaStreams(topology(new AtomicInteger(failures)), config, Embedded.on(splashdam));
         app.setStateListener((to, from) -> states.add(to));
         return app;
     }
 
-    private static void awaitTable(StreamsApp app, Map<String, Long> expected) {
+    private static void awaitTable(KafkaStreams app, Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(20))
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(WordCountAppIT.table(app)).isEqualTo(expected));
@@ -75,7 +78,7 @@ class LifeIT {
 
     @Test
     void aPausedApplicationAnswersAndWorksNotUntilItIsResumed() {
-        try (StreamsApp app = app(0)) {
+        try (KafkaStreams app = app(0)) {
             app.pause(); // before it begins
             app.start();
             lines.write(0, "a b");
@@ -99,7 +102,7 @@ class LifeIT {
 
     @Test
     void aPausedApplicationCanBeClosed() {
-        StreamsApp app = app(0);
+        KafkaStreams app = app(0);
         app.start();
         app.pause();
         assertThat(app.close(Duration.ofSeconds(20))).isTrue();
@@ -108,7 +111,7 @@ class LifeIT {
 
     @Test
     void aReplacedThreadDoesTheWorkAgainAndCountsNothingTwice() {
-        try (StreamsApp app = app(2)) {
+        try (KafkaStreams app = app(2)) {
             List<Throwable> failures = new CopyOnWriteArrayList<>();
             app.setUncaughtExceptionHandler(failure -> {
                 failures.add(failure);
@@ -130,11 +133,12 @@ class LifeIT {
 
     @Test
     void aThreadThatIsNotReplacedEndsTheApplication() throws InterruptedException {
-        try (StreamsApp app = app(1)) {
+        try (KafkaStreams app = app(1)) {
             app.setUncaughtExceptionHandler(failure -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT);
             app.start();
             lines.write(0, "bad");
-            assertThat(app.awaitEnd()).isEqualTo(State.ERROR);
+            assertThatThrownBy(app::awaitEnd).cause().isSameAs(app.failure());
+            assertThat(app.state()).isEqualTo(State.ERROR);
             assertThat(app.failure()).hasMessageContaining("a bad word");
         }
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -80,7 +81,7 @@ class OutOfRangeIT {
                 .filter((key, value) -> key.equals("new"))
                 .to("out");
         rig.lines.writeKeys("in", 2);
-        StreamsApp app = rig.start(mode, topology, "processing.guarantee", guarantee);
+        KafkaStreams app = rig.start(mode, topology, "processing.guarantee", guarantee);
         Rig.catchUp(app);
         rig.lines.writeByKey("in", "old", "block");
         blocked.get(Rig.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -109,7 +110,7 @@ class OutOfRangeIT {
         rig.create("quiet");
         Consumer<StreamsBuilder> topology =
                 builder -> builder.stream(List.of("in", "quiet")).to("out");
-        try (StreamsApp app = rig.start(mode, topology, "auto.offset.reset", "latest")) {
+        try (KafkaStreams app = rig.start(mode, topology, "auto.offset.reset", "latest")) {
             assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
             rig.lines.write("in", 0, "first");
             Rig.eventually(() -> assertThat(rig.lines.values("out")).contains("first"));
@@ -144,7 +145,7 @@ class OutOfRangeIT {
             commitOutOfRange(topic, committed);
         }
 
-        StreamsApp app = rig.start(
+        KafkaStreams app = rig.start(
                 mode,
                 builder -> {
                     policies.forEach((topic, policy) -> builder.stream(topic, Consumed.with(policy))
@@ -167,7 +168,7 @@ class OutOfRangeIT {
     void noneStopsTheApplication(Mode mode, long committed) throws Exception {
         commitOutOfRange("in", committed);
 
-        StreamsApp app = rig.start(mode, Rig::copy, "auto.offset.reset", "none");
+        KafkaStreams app = rig.start(mode, Rig::copy, "auto.offset.reset", "none");
 
         assertThat(Rig.failureOf(app))
                 .hasMessageContaining("offset " + committed + " of in-0, which is out of range")
@@ -184,19 +185,19 @@ class OutOfRangeIT {
         List.of("a", "b", "c", "d").forEach(key -> rig.lines.writeByKey("in", key, "new"));
         runTable("state.dir", other.toString()).close();
 
-        StreamsApp app = runTable();
+        KafkaStreams app = runTable();
 
         assertThat(app.<String, String>store("table").get("a")).isEqualTo("new");
         assertThat(app.<String, String>store("table").get("key-0")).isNull();
     }
 
-    private StreamsApp runTable(Object... more) throws InterruptedException {
+    private KafkaStreams runTable(Object... more) throws InterruptedException {
         Properties settings = rig.settings(more);
         settings.put("default.dsl.store", "rocksDB");
         settings.put("topology.optimization", "all");
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("in", Materialized.as("table"));
-        StreamsApp app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);
         Rig.catchUp(app);
         return app;
     }
@@ -206,7 +207,7 @@ class OutOfRangeIT {
     void aGlobalStoreIsRebuiltAfterItsTopicWasCreatedAgain(Mode mode) throws Exception {
         Consumer<StreamsBuilder> global = builder -> builder.globalTable("in", Materialized.as("all"));
         rig.lines.writeKeys("in", 3);
-        StreamsApp app = rig.start(mode, global, "default.dsl.store", "rocksDB");
+        KafkaStreams app = rig.start(mode, global, "default.dsl.store", "rocksDB");
         assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
 
         rig.client.deleteTopic("in");

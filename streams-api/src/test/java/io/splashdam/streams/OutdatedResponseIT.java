@@ -31,7 +31,7 @@ class OutdatedResponseIT {
             rig.create("customers");
             rig.lines.writeByKey("customers", "a", "Ann");
             rig.lines.writeByKey("in", "order", "a:0");
-            StreamsApp app = rig.start(
+            KafkaStreams app = rig.start(
                     mode,
                     builder -> builder.<String, String>table("in")
                             .join(

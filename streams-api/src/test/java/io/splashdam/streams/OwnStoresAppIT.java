@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.streams.kstream.Consumed;
@@ -66,11 +67,11 @@ class OwnStoresAppIT {
         splashdam.close();
     }
 
-    private StreamsApp start(StreamsBuilder builder, Map<String, Object> more) {
+    private KafkaStreams start(StreamsBuilder builder, Map<String, Object> more) {
         Properties settings = new Properties();
         settings.putAll(Map.of("application.id", "app", "state.dir", temp.toString(), "commit.interval.ms", 5));
         settings.putAll(more);
-        StreamsApp app = new StreamsApp(builder.build(), AppConfig.parse(settings), Embedded.on(splashdam));
+        KafkaStreams app = new KafkaStreams(builder.build(), new StreamsConfig(settings), Embedded.on(splashdam));
         app.start();
         return app;
     }
@@ -100,11 +101,11 @@ class OwnStoresAppIT {
         Stream.of(keys).forEach(key -> lines.writeByKey("lines", key, "x"));
     }
 
-    private static <T> T query(StreamsApp app, String store, QueryableStoreType<T> type) {
-        return app.queries(store).view(StoreQueryParameters.fromNameAndType(store, type));
+    private static <T> T query(KafkaStreams app, String store, QueryableStoreType<T> type) {
+        return app.store(StoreQueryParameters.fromNameAndType(store, type));
     }
 
-    private static void awaitCounts(StreamsApp app, Map<String, Long> expected) throws InterruptedException {
+    private static void awaitCounts(KafkaStreams app, Map<String, Long> expected) throws InterruptedException {
         assertThat(app.await(State.RUNNING, PATIENCE)).isTrue();
         await().atMost(PATIENCE).untilAsserted(() -> {
             Map<Object, Object> found = new HashMap<>();
@@ -116,7 +117,7 @@ class OwnStoresAppIT {
     @Test
     void storeIsClosedIfItsInitFails() throws InterruptedException {
         events.add(FileStore.FAIL_IN_INIT);
-        try (StreamsApp app = start(counting(false), Map.of())) {
+        try (KafkaStreams app = start(counting(false), Map.of())) {
             assertThat(app.await(State.ERROR, PATIENCE)).isTrue();
         }
         assertThat(events).containsExactly("init with 0", "close");
@@ -125,7 +126,7 @@ class OwnStoresAppIT {
     @Test
     void storeIsKeptAfterACleanStopAndRestoredAfterACrash() throws InterruptedException {
         write("a", "b", "a");
-        try (StreamsApp app = start(counting(false), Map.of())) {
+        try (KafkaStreams app = start(counting(false), Map.of())) {
             awaitCounts(app, Map.of("a", 2L, "b", 1L));
         }
         assertThat(events)
@@ -135,7 +136,7 @@ class OwnStoresAppIT {
 
         events.clear();
         isFailing.set(true);
-        try (StreamsApp app = start(counting(false), Map.of())) {
+        try (KafkaStreams app = start(counting(false), Map.of())) {
             awaitCounts(app, Map.of("a", 2L, "b", 1L));
             write("crash");
             assertThat(app.await(State.ERROR, PATIENCE)).isTrue();
@@ -144,7 +145,7 @@ class OwnStoresAppIT {
 
         events.clear();
         isFailing.set(false);
-        try (StreamsApp app = start(counting(false), Map.of())) {
+        try (KafkaStreams app = start(counting(false), Map.of())) {
             awaitCounts(app, Map.of("a", 2L, "b", 1L, "crash", 1L));
             assertThat(query(app, "counts", new CountOfPartitions())).isEqualTo(1);
         }
@@ -155,7 +156,7 @@ class OwnStoresAppIT {
     void storeThatManagesItsOffsetsIsNotWiped() throws InterruptedException {
         write("a", "b");
         isFailing.set(true);
-        try (StreamsApp app = start(counting(true), Map.of())) {
+        try (KafkaStreams app = start(counting(true), Map.of())) {
             awaitCounts(app, Map.of("a", 1L, "b", 1L));
             await().atMost(PATIENCE)
                     .until(() -> lines.records("app-counts-changelog") >= 2 && FileStore.committedEntries(temp) == 2);
@@ -165,7 +166,7 @@ class OwnStoresAppIT {
 
         events.clear();
         isFailing.set(false);
-        try (StreamsApp app = start(counting(true), Map.of())) {
+        try (KafkaStreams app = start(counting(true), Map.of())) {
             awaitCounts(app, Map.of("a", 1L, "b", 1L, "crash", 1L));
         }
         assertThat(events).startsWith("init with 2").noneMatch(event -> event.startsWith("restore"));
@@ -201,7 +202,7 @@ class OwnStoresAppIT {
         Map<String, Object> settings = Map.of(
                 "default.dsl.store", "in_memory", "rocksdb.config.setter", Setter.class.getName(), "events", events);
         write("a", "b", "a");
-        try (StreamsApp app = start(tables(), settings)) {
+        try (KafkaStreams app = start(tables(), settings)) {
             awaitCounts(app, Map.of("a", 2L, "b", 1L));
         }
         assertThat(events)
@@ -218,7 +219,7 @@ class OwnStoresAppIT {
 
         FileTrees.delete(temp.resolve("app/0_0.stores"));
         write("c");
-        try (StreamsApp app = start(tables(), settings)) {
+        try (KafkaStreams app = start(tables(), settings)) {
             awaitCounts(app, Map.of("a", 2L, "b", 1L, "c", 1L));
             assertThat(app.store("heap").get("a")).isEqualTo(2L);
             assertThat(app.store("disk").get("a")).isEqualTo(2L);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -53,7 +54,7 @@ class PartitionThreadsIT {
         }
     }
 
-    private static Map<String, Long> all(StreamsApp app) {
+    private static Map<String, Long> all(KafkaStreams app) {
         Map<String, Long> all = new TreeMap<>();
         try (var entries = app.<String, Long>store("counts").all()) {
             entries.forEachRemaining(entry -> all.put(entry.key, entry.value));
@@ -69,14 +70,15 @@ class PartitionThreadsIT {
         table.leftJoin(table, (String value) -> value, (left, right) -> left)
                 .toStream()
                 .foreach((key, value) -> joined.add(key));
-        AppConfig config = AppConfig.of("itself")
-                .withStateDir(temp)
-                .withDefaultSerdes(Serdes.String(), Serdes.String())
-                .withThreads(PARTITIONS);
+        StreamsConfig config = StreamsConfig.of("itself")
+                .with("state.dir", temp)
+                .with("default.key.serde", Serdes.String())
+                .with("default.value.serde", Serdes.String())
+                .with("num.stream.threads", PARTITIONS);
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("keyed", PARTITIONS, Map.of());
             write(splashdam);
-            try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam))) {
                 app.start();
 
                 assertThat(app.awaitCaughtUp(Duration.ofSeconds(20))).isTrue();
@@ -96,10 +98,10 @@ class PartitionThreadsIT {
                 long expected = runs;
                 threads.clear();
                 write(splashdam);
-                AppConfig config = AppConfig.of("shared")
-                        .withStateDir(temp.resolve("state"))
-                        .withThreads(count);
-                try (StreamsApp app = new StreamsApp(counts(), config, Embedded.on(splashdam))) {
+                StreamsConfig config = StreamsConfig.of("shared")
+                        .with("state.dir", temp.resolve("state"))
+                        .with("num.stream.threads", count);
+                try (KafkaStreams app = new KafkaStreams(counts(), config, Embedded.on(splashdam))) {
                     app.start();
                     assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
                     await().atMost(Duration.ofSeconds(20))

@@ -50,7 +50,7 @@ class RefusedRecordsIT {
     }
 
     /** Replaces each number by as many characters that do not compress well. */
-    private StreamsApp inflate(Mode mode, String guarantee, String compression) {
+    private KafkaStreams inflate(Mode mode, String guarantee, String compression) {
         rig.create("dead");
         return rig.start(
                 mode,
@@ -103,7 +103,7 @@ class RefusedRecordsIT {
         rig.client.createTopic("small", 1, Map.of("max.message.bytes", "1000"));
         write(5_000);
 
-        StreamsApp app = inflate(Mode.STANDALONE, "exactly_once_v2", "gzip");
+        KafkaStreams app = inflate(Mode.STANDALONE, "exactly_once_v2", "gzip");
 
         assertThat(Rig.failureOf(app))
                 .hasMessageContaining("handler cannot skip a record for topic small")
@@ -115,7 +115,7 @@ class RefusedRecordsIT {
     void aLimitThatIsLoweredAppliesToARunningApplication(Mode mode) throws Exception {
         rig.create("small");
         write(5_000);
-        StreamsApp app = inflate(mode, "exactly_once_v2", "none");
+        KafkaStreams app = inflate(mode, "exactly_once_v2", "none");
         Rig.catchUp(app);
 
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
@@ -199,7 +199,7 @@ class RefusedRecordsIT {
         rig.client.createTopic("small", 1, Map.of("max.message.bytes", "1000"));
         rig.lines.writeByKey("in", value, value);
 
-        StreamsApp app = rig.start(
+        KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
                 builder -> builder.stream("in", Consumed.with(Serdes.Integer(), Serdes.String()))
                         .mapValues((key, text) -> "x".repeat(Integer.parseInt(text)))

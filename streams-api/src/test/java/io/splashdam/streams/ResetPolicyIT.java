@@ -1,8 +1,10 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -33,11 +35,12 @@ class ResetPolicyIT {
         return Stream.of(Embedded::on, splashdam -> KafkaCluster.at(splashdam.listen(0), Map.of()));
     }
 
-    private StreamsApp copier(AutoOffsetReset policy, LogClient logClient) {
+    private KafkaStreams copier(AutoOffsetReset policy, LogClient logClient) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()).withOffsetResetPolicy(policy))
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
-        return new StreamsApp(builder.build(), AppConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
+        return new KafkaStreams(
+                builder.build(), StreamsConfig.of("copier").with("state.dir", temp.resolve("state")), logClient);
     }
 
     private static void write(Splashdam splashdam, String key, Duration ago) {
@@ -59,7 +62,7 @@ class ResetPolicyIT {
     @MethodSource("bindings")
     void byDurationLeavesOutWhatIsOlder(Function<Splashdam, LogClient> on) throws InterruptedException {
         try (Splashdam splashdam = started();
-                StreamsApp app = copier(AutoOffsetReset.byDuration(Duration.ofHours(1)), on.apply(splashdam))) {
+                KafkaStreams app = copier(AutoOffsetReset.byDuration(Duration.ofHours(1)), on.apply(splashdam))) {
             app.start();
             assertThat(app.await(State.RUNNING, Duration.ofSeconds(30))).isTrue();
             write(splashdam, "new", Duration.ZERO);
@@ -73,9 +76,10 @@ class ResetPolicyIT {
     @MethodSource("bindings")
     void noneEndsTheApplicationThatHasNoOffsets(Function<Splashdam, LogClient> on) throws InterruptedException {
         try (Splashdam splashdam = started();
-                StreamsApp app = copier(AutoOffsetReset.none(), on.apply(splashdam))) {
+                KafkaStreams app = copier(AutoOffsetReset.none(), on.apply(splashdam))) {
             app.start();
-            assertThat(app.awaitEnd()).isEqualTo(State.ERROR);
+            assertThatThrownBy(app::awaitEnd).cause().isSameAs(app.failure());
+            assertThat(app.state()).isEqualTo(State.ERROR);
             assertThat(app.failure())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("Group copier has committed no offset of in-")

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalClient;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -30,7 +31,7 @@ final class Rig implements AutoCloseable {
     final LocalClient client = splashdam.client();
     final Lines lines = new Lines(client);
     private final Path temp;
-    private final List<StreamsApp> started = new ArrayList<>();
+    private final List<KafkaStreams> started = new ArrayList<>();
     private String bootstrap;
 
     /** The ways in which an application uses the broker. */
@@ -81,16 +82,16 @@ final class Rig implements AutoCloseable {
         return settings;
     }
 
-    StreamsApp start(Mode mode, Consumer<StreamsBuilder> topology, Object... more) {
+    KafkaStreams start(Mode mode, Consumer<StreamsBuilder> topology, Object... more) {
         StreamsBuilder builder = new StreamsBuilder();
         topology.accept(builder);
         return start(mode, builder.build(), settings(more));
     }
 
-    StreamsApp start(Mode mode, Topology topology, Properties settings) {
+    KafkaStreams start(Mode mode, Topology topology, Properties settings) {
         settings.putIfAbsent("exchange", mode == Mode.MEMBER ? "topic" : "local");
         LogClient log = mode == Mode.EMBEDDED ? Embedded.on(splashdam) : KafkaCluster.at(bootstrap(), Map.of());
-        StreamsApp app = new StreamsApp(topology, AppConfig.parse(settings), log);
+        KafkaStreams app = new KafkaStreams(topology, new StreamsConfig(settings), log);
         started.add(app);
         app.start();
         return app;
@@ -100,13 +101,13 @@ final class Rig implements AutoCloseable {
         builder.stream("in").to("out");
     }
 
-    static void catchUp(StreamsApp app) throws InterruptedException {
+    static void catchUp(KafkaStreams app) throws InterruptedException {
         assertThat(app.awaitCaughtUp(TIMEOUT))
                 .as(() -> "caught up, failure: " + app.failure())
                 .isTrue();
     }
 
-    static Throwable failureOf(StreamsApp app) throws InterruptedException {
+    static Throwable failureOf(KafkaStreams app) throws InterruptedException {
         assertThat(app.await(State.ERROR, TIMEOUT)).as("has failed").isTrue();
         return app.failure();
     }
@@ -117,7 +118,7 @@ final class Rig implements AutoCloseable {
 
     @Override
     public void close() {
-        started.forEach(StreamsApp::close);
+        started.forEach(KafkaStreams::close);
         splashdam.close();
     }
 }

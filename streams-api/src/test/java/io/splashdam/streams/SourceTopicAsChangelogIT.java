@@ -100,8 +100,8 @@ class SourceTopicAsChangelogIT {
                 .to("inhabitants");
         Properties settings = new Properties();
         settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, optimization);
-        AppConfig config = AppConfig.of("census").withStateDir(temp.resolve(stateDirectory));
-        try (StreamsApp app = new StreamsApp(builder.build(settings), config, log)) {
+        StreamsConfig config = StreamsConfig.of("census").with("state.dir", temp.resolve(stateDirectory));
+        try (KafkaStreams app = new KafkaStreams(builder.build(settings), config, log)) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))
                     .as(() -> "failure: " + app.failure())

@@ -48,9 +48,10 @@ class StartChecksIT {
         return builder.stream(topic, Consumed.with(STRING, STRING));
     }
 
-    private StreamsApp app(Splashdam splashdam, String id) {
-        AppConfig config = AppConfig.of(id).withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
-        return new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+    private KafkaStreams app(Splashdam splashdam, String id) {
+        StreamsConfig config =
+                StreamsConfig.of(id).with("state.dir", temp.resolve("state")).with("commit.interval.ms", 5);
+        return new KafkaStreams(builder.build(), config, Embedded.on(splashdam));
     }
 
     private static void topic(Splashdam splashdam, String name, int partitions) {
@@ -122,7 +123,7 @@ class StartChecksIT {
             topic(splashdam, "right", 3);
             topic(splashdam, "out", 1);
             Lines lines = new Lines(splashdam.client());
-            try (StreamsApp app = app(splashdam, "a")) {
+            try (KafkaStreams app = app(splashdam, "a")) {
                 for (int i = 0; i < 20; i++) {
                     lines.writeByKey("right", "k" + i, "R" + i);
                 }
@@ -169,8 +170,8 @@ class StartChecksIT {
 
     @Test
     void anApplicationNeedsASource() {
-        AppConfig config = AppConfig.parse(Map.of("application.id", "empty"));
-        assertThatThrownBy(() -> new StreamsApp(new StreamsBuilder().build(), config, new MemoryLog(1)))
+        StreamsConfig config = new StreamsConfig(Map.of("application.id", "empty"));
+        assertThatThrownBy(() -> new KafkaStreams(new StreamsBuilder().build(), config, new MemoryLog(1)))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("no source");
     }
@@ -236,8 +237,8 @@ class StartChecksIT {
         nodes.add(new SourceNode("c", List.of("two"), STRING, STRING, null));
         nodes.add(new SinkNode("d", List.of("c"), "one", STRING, STRING));
         try (Splashdam splashdam = Splashdam.inMemory()) {
-            AppConfig config = AppConfig.of("a").withStateDir(temp);
-            assertThatThrownBy(() -> new StreamsApp(nodes.build(), config, Embedded.on(splashdam)).start())
+            StreamsConfig config = StreamsConfig.of("a").with("state.dir", temp);
+            assertThatThrownBy(() -> new KafkaStreams(nodes.build(), config, Embedded.on(splashdam)).start())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("cycle")
                     .hasMessageContaining("b to two")

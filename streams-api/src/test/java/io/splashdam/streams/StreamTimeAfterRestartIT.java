@@ -58,7 +58,8 @@ class StreamTimeAfterRestartIT {
         for (long timeMs : new long[] {5_000, 1_000}) {
             seen.clear();
             rig.lines.writeByKey("in", "k", "a", timeMs);
-            try (StreamsApp app = rig.start(mode, topology, "exchange", exchange, "processing.guarantee", guarantee)) {
+            try (KafkaStreams app =
+                    rig.start(mode, topology, "exchange", exchange, "processing.guarantee", guarantee)) {
                 Rig.catchUp(app);
             }
         }

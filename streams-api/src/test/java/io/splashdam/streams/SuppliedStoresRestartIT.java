@@ -115,7 +115,7 @@ class SuppliedStoresRestartIT {
                 0,
                 "dsl.store.suppliers.class",
                 suppliers));
-        try (StreamsApp app = new StreamsApp(topology(id), AppConfig.parse(settings), Embedded.on(splashdam))) {
+        try (KafkaStreams app = new KafkaStreams(topology(id), new StreamsConfig(settings), Embedded.on(splashdam))) {
             app.start();
             await().atMost(PATIENCE)
                     .until(() ->

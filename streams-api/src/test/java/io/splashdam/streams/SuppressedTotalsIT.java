@@ -4,6 +4,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KTable;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the total of a suppressed table with a batch calculation. The application restarts with held changes. */
 class SuppressedTotalsIT {
@@ -139,7 +139,7 @@ class SuppressedTotalsIT {
 
     private void run(Function<StreamsBuilder, KTable<?, Long>> table, boolean isCached, List<Input> input)
             throws InterruptedException {
-        try (StreamsApp app = rig.start(
+        try (KafkaStreams app = rig.start(
                 Rig.Mode.EMBEDDED,
                 builder -> table.apply(builder)
                         .groupBy(

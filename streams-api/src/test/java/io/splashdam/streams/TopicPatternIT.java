@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -43,8 +44,9 @@ class TopicPatternIT {
         return builder.build();
     }
 
-    private StreamsApp app(Topology topology, LogClient logClient) {
-        return new StreamsApp(topology, AppConfig.of("copier").withStateDir(temp.resolve("state")), logClient);
+    private KafkaStreams app(Topology topology, LogClient logClient) {
+        return new KafkaStreams(
+                topology, StreamsConfig.of("copier").with("state.dir", temp.resolve("state")), logClient);
     }
 
     private static Splashdam withTopics(String... topics) {
@@ -63,7 +65,7 @@ class TopicPatternIT {
     @MethodSource("bindings")
     void allTopicsWhoseNamesMatchAreRead(Function<Splashdam, LogClient> on) throws InterruptedException {
         try (Splashdam splashdam = withTopics("orders-de", "orders-fr", "bills");
-                StreamsApp app = app(copying("orders-.*"), on.apply(splashdam))) {
+                KafkaStreams app = app(copying("orders-.*"), on.apply(splashdam))) {
             app.start();
             assertThat(app.await(State.RUNNING, Duration.ofSeconds(30))).isTrue();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
@@ -75,8 +77,8 @@ class TopicPatternIT {
     @Test
     void aPatternThatFindsNothingOrWhatAnotherHasIsRefused() {
         try (Splashdam splashdam = withTopics("orders-de");
-                StreamsApp nothing = app(copying("payments-.*"), Embedded.on(splashdam));
-                StreamsApp twice = app(copying("orders-.*", ".*-de"), Embedded.on(splashdam))) {
+                KafkaStreams nothing = app(copying("payments-.*"), Embedded.on(splashdam));
+                KafkaStreams twice = app(copying("orders-.*", ".*-de"), Embedded.on(splashdam))) {
             assertThatThrownBy(nothing::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("No topic has a name like payments-.*");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -37,9 +38,9 @@ class TtlAppIT {
         return builder.build();
     }
 
-    private StreamsApp start(Splashdam splashdam) {
-        AppConfig config = AppConfig.of("ttl").withStateDir(temp.resolve("state"));
-        StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam));
+    private KafkaStreams start(Splashdam splashdam) {
+        StreamsConfig config = StreamsConfig.of("ttl").with("state.dir", temp.resolve("state"));
+        KafkaStreams app = new KafkaStreams(topology(), config, Embedded.on(splashdam));
         app.start();
         return app;
     }
@@ -50,13 +51,13 @@ class TtlAppIT {
             List.of("in", "out").forEach(topic -> splashdam.client().createTopicIfAbsent(topic, 1, Map.of()));
             Lines lines = new Lines(splashdam.client());
             lines.writeByKey("in", "a", "1", 1_000);
-            try (StreamsApp app = start(splashdam)) {
+            try (KafkaStreams app = start(splashdam)) {
                 await().until(() -> lines.records("out") == 1);
                 assertThat(app.<String, String>store("rows").get("a")).isEqualTo("1");
             }
         }
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                StreamsApp app = start(splashdam)) {
+                KafkaStreams app = start(splashdam)) {
             Lines lines = new Lines(splashdam.client());
             lines.writeByKey("in", "b", "2", 61_000);
             await().until(() -> lines.records("out") == 3); // b, and that a is no more
@@ -70,7 +71,7 @@ class TtlAppIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             List.of("in", "out").forEach(topic -> splashdam.client().createTopicIfAbsent(topic, 1, Map.of()));
             for (int run = 0; run < 2; run++) {
-                try (StreamsApp app = start(splashdam)) {
+                try (KafkaStreams app = start(splashdam)) {
                     assertThat(app.await(State.RUNNING, Duration.ofSeconds(30)))
                             .as("run %d: %s", run, app.failure())
                             .isTrue();
@@ -78,7 +79,7 @@ class TtlAppIT {
             }
             Lines lines = new Lines(splashdam.client());
             lines.writeByKey("in", "a", "1", 1_000);
-            try (StreamsApp app = start(splashdam)) {
+            try (KafkaStreams app = start(splashdam)) {
                 await().until(() -> lines.records("out") == 1);
             }
         }

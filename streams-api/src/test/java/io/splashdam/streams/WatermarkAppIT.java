@@ -60,12 +60,12 @@ class WatermarkAppIT {
         return builder.build();
     }
 
-    private StreamsApp app(Exchange exchange) {
-        AppConfig config = AppConfig.of("windows")
-                .withStateDir(temp.resolve("state"))
-                .withCommitIntervalMs(20)
-                .withExchange(exchange);
-        return new StreamsApp(closedCounts(), config, Embedded.on(splashdam));
+    private KafkaStreams app(Exchange exchange) {
+        StreamsConfig config = StreamsConfig.of("windows")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 20)
+                .with("exchange", exchange.name());
+        return new KafkaStreams(closedCounts(), config, Embedded.on(splashdam));
     }
 
     private void awaitClosed(Map<String, Long> expected) {
@@ -77,12 +77,12 @@ class WatermarkAppIT {
     @Test
     void anIdlePartitionDoesNotHoldWindowsBackAndARestartDoesNotCloseThemAgain() throws Exception {
         new Lines(splashdam.client()).write(0, "1", "2", "10");
-        try (StreamsApp app = app(Exchange.LOCAL)) {
+        try (KafkaStreams app = app(Exchange.LOCAL)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L));
         }
         new Lines(splashdam.client()).write(0, "11", "12", "20");
-        try (StreamsApp app = app(Exchange.LOCAL)) {
+        try (KafkaStreams app = app(Exchange.LOCAL)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L, "closed-3", 1L));
         }
@@ -90,7 +90,7 @@ class WatermarkAppIT {
 
     @Test
     void topicsBetweenSubTopologiesAreRefused() {
-        try (StreamsApp app = app(Exchange.TOPIC)) {
+        try (KafkaStreams app = app(Exchange.TOPIC)) {
             assertThatThrownBy(app::start).isInstanceOf(StartFailure.class).hasMessageContaining("exchange=local");
         }
     }

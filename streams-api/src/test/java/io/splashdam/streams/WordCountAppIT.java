@@ -8,6 +8,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.Compression;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -31,7 +32,6 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WordCountAppIT {
@@ -49,8 +49,10 @@ class WordCountAppIT {
         return builder.build();
     }
 
-    private AppConfig config() {
-        return AppConfig.of("word-count").withStateDir(temp.resolve("state")).withCommitIntervalMs(5);
+    private StreamsConfig config() {
+        return StreamsConfig.of("word-count")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 5);
     }
 
     private static void createTopics(Splashdam splashdam) {
@@ -58,7 +60,7 @@ class WordCountAppIT {
         splashdam.client().createTopicIfAbsent("counted", 2, Map.of());
     }
 
-    static Map<String, Long> table(StreamsApp app) {
+    static Map<String, Long> table(KafkaStreams app) {
         await().atMost(Duration.ofSeconds(20)).pollDelay(Duration.ZERO).until(() -> app.state() != State.REBALANCING);
         Map<String, Long> table = new TreeMap<>();
         try (KeyValueIterator<String, Long> all =
@@ -71,19 +73,20 @@ class WordCountAppIT {
         return table;
     }
 
-    private static void awaitTable(StreamsApp app, Map<String, Long> expected) {
+    private static void awaitTable(KafkaStreams app, Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(table(app)).isEqualTo(expected));
     }
 
     @ParameterizedTest
-    @EnumSource(StoreKind.class)
-    void countsGoOnWhereTheyStoodAfterARestart(StoreKind kind) throws InterruptedException {
+    @ValueSource(strings = {"rocksDB", "in_memory"})
+    void countsGoOnWhereTheyStoodAfterARestart(String kind) throws InterruptedException {
         Path data = temp.resolve("data");
         try (Splashdam splashdam = Splashdam.open(data)) {
             createTopics(splashdam);
             Lines lines = new Lines(splashdam.client());
-            try (StreamsApp app = new StreamsApp(wordCount(), config().withStore(kind), Embedded.on(splashdam))) {
+            try (KafkaStreams app =
+                    new KafkaStreams(wordCount(), config().with("default.dsl.store", kind), Embedded.on(splashdam))) {
                 List<State> states = new ArrayList<>();
                 app.setStateListener((to, from) -> states.add(to));
                 app.start();
@@ -97,7 +100,8 @@ class WordCountAppIT {
             lines.write(2, "a d");
         }
         try (Splashdam splashdam = Splashdam.open(data);
-                StreamsApp app = new StreamsApp(wordCount(), config().withStore(kind), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(
+                        wordCount(), config().with("default.dsl.store", kind), Embedded.on(splashdam))) {
             app.start();
             assertThat(app.await(State.RUNNING, Duration.ofSeconds(20))).isTrue();
             awaitTable(app, Map.of("a", 3L, "b", 2L, "c", 1L, "d", 1L));
@@ -110,14 +114,14 @@ class WordCountAppIT {
     void lostStoresAreRestoredFromTheirChangelog() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
-            try (StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                 app.start();
                 new Lines(splashdam.client()).write(0, "a b a");
                 awaitTable(app, Map.of("a", 2L, "b", 1L));
                 app.close();
                 app.cleanUp();
             }
-            try (StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                 app.start();
                 awaitTable(app, Map.of("a", 2L, "b", 1L));
             }
@@ -131,7 +135,7 @@ class WordCountAppIT {
         for (Path data : List.of(second, first, second)) {
             try (Splashdam splashdam = Splashdam.open(data)) {
                 createTopics(splashdam);
-                try (StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam))) {
+                try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                     app.start();
                     new Lines(splashdam.client()).write(0, data.equals(first) ? "x" : "a b a");
                     await().atMost(Duration.ofSeconds(20))
@@ -144,7 +148,7 @@ class WordCountAppIT {
     @Test
     void aMissingTopicIsRefusedWithItsName() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
-            StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam));
+            KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam));
             assertThatThrownBy(app::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("Topic lines")
@@ -160,7 +164,7 @@ class WordCountAppIT {
         builder.<String, String>stream("lines").groupBy((key, word) -> word).count(Materialized.as("counts"));
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
-            StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam));
+            KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam));
             assertThatThrownBy(app::start)
                     .isInstanceOf(TopologyException.class)
                     .hasMessageContaining("KSTREAM-SOURCE-0000000000 has no key serde");
@@ -172,9 +176,9 @@ class WordCountAppIT {
     void aSecondInstanceIsRefusedWithTheRemedy() {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
-            try (StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                 app.start();
-                StreamsApp second = new StreamsApp(wordCount(), config(), Embedded.on(splashdam));
+                KafkaStreams second = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam));
                 assertThatThrownBy(second::start)
                         .isInstanceOf(StartFailure.class)
                         .hasMessageContaining("application.id");
@@ -191,9 +195,10 @@ class WordCountAppIT {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
             new Lines(splashdam.client()).write(1, "1", "2", "x", "4");
-            try (StreamsApp app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
                 app.start();
-                assertThat(app.awaitEnd()).isEqualTo(State.ERROR);
+                assertThatThrownBy(app::awaitEnd).cause().isSameAs(app.failure());
+                assertThat(app.state()).isEqualTo(State.ERROR);
                 assertThat(app.failure())
                         .isInstanceOf(ProcessingFailure.class)
                         .hasMessageContaining(
@@ -216,14 +221,14 @@ class WordCountAppIT {
     void aBrokerThatClosesFirstEndsTheApplicationInsteadOfHangingIt(boolean isInMemory) throws InterruptedException {
         Splashdam splashdam = isInMemory ? Splashdam.inMemory() : Splashdam.open(temp.resolve("data"));
         createTopics(splashdam);
-        StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam));
+        KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam));
         app.start();
         new Lines(splashdam.client()).write(0, "a");
         awaitTable(app, Map.of("a", 1L));
         new Lines(splashdam.client()).write(0, "a b");
         splashdam.close();
         assertThat(app.close(Duration.ofSeconds(20))).isTrue();
-        assertThat(app.state().hasEnded()).isTrue();
+        assertThat(app.state().hasCompletedShutdown()).isTrue();
     }
 
     @Test
@@ -241,7 +246,8 @@ class WordCountAppIT {
             splashdam.client().createTopicIfAbsent("others", 1, Map.of());
             new Lines(splashdam.client()).write("lines", 0, "a");
             new Lines(splashdam.client()).write("others", 0, "b");
-            try (StreamsApp app = new StreamsApp(builder.build(), config().withThreads(2), Embedded.on(splashdam))) {
+            try (KafkaStreams app =
+                    new KafkaStreams(builder.build(), config().with("num.stream.threads", 2), Embedded.on(splashdam))) {
                 app.start();
                 await().until(() -> threads.size() == 2);
             }
@@ -264,7 +270,7 @@ class WordCountAppIT {
                 builder.append(1L, null, ("a w" + i % 7).getBytes(StandardCharsets.UTF_8));
             }
             splashdam.client().append("lines", 0, builder.build());
-            try (StreamsApp app = new StreamsApp(wordCount(), config(), Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(wordCount(), config(), Embedded.on(splashdam))) {
                 app.start();
                 await().atMost(Duration.ofSeconds(20))
                         .untilAsserted(() -> assertThat(table(app))
@@ -279,7 +285,8 @@ class WordCountAppIT {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             createTopics(splashdam);
             new Lines(splashdam.client()).write(1, "a a a");
-            try (StreamsApp app = new StreamsApp(wordCount(), config().withMaxCacheBytes(0), Embedded.on(splashdam))) {
+            try (KafkaStreams app = new KafkaStreams(
+                    wordCount(), config().with("statestore.cache.max.bytes", 0), Embedded.on(splashdam))) {
                 app.start();
                 awaitTable(app, Map.of("a", 3L));
             }

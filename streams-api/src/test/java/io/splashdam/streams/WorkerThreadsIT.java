@@ -6,11 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.InputOffsets;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
-import io.splashdam.streams.errors.ExceptionHandlers;
-import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -85,7 +84,7 @@ class WorkerThreadsIT {
         BiConsumer<String, String> downstream = (key, value) ->
                 violations.addAndGet(value.equals(key + " " + (next.merge(key, 1, Integer::sum) - 1)) ? 0 : 1);
 
-        try (StreamsApp app = start(mapper, downstream, config())) {
+        try (KafkaStreams app = start(mapper, downstream, config())) {
             awaitCounts(records);
             assertThat(app.failure()).isNull();
         }
@@ -99,7 +98,7 @@ class WorkerThreadsIT {
     @Test
     void resultsOfOneBatchMayExceedTheBufferOfAWorker() {
         write(2);
-        try (StreamsApp app = start(value -> Collections.nCopies(100_000, value), (key, value) -> {}, config())) {
+        try (KafkaStreams app = start(value -> Collections.nCopies(100_000, value), (key, value) -> {}, config())) {
             awaitCounts(200_000);
             assertThat(app.failure()).isNull();
         }
@@ -114,12 +113,12 @@ class WorkerThreadsIT {
             }
             return Collections.nCopies(30, value);
         };
-        try (StreamsApp app = start(failing, (key, value) -> {}, config().withCommitIntervalMs(1))) {
+        try (KafkaStreams app = start(failing, (key, value) -> {}, config().with("commit.interval.ms", 1))) {
             soon().until(() -> app.failure() != null);
             assertThat(app.failure()).hasMessageContainingAll("numbers, partition 1, offset 7000", "not this one");
         }
 
-        try (StreamsApp app = start(value -> Collections.nCopies(30, value), (key, value) -> {}, config())) {
+        try (KafkaStreams app = start(value -> Collections.nCopies(30, value), (key, value) -> {}, config())) {
             awaitCounts(300_000);
             assertThat(app.failure()).isNull();
         }
@@ -135,7 +134,7 @@ class WorkerThreadsIT {
             isFirstSeen.complete(true);
             return List.of(value);
         };
-        try (StreamsApp app = start(mapper, (key, value) -> {}, config())) {
+        try (KafkaStreams app = start(mapper, (key, value) -> {}, config())) {
             isFirstSeen.join();
             assertThat(app.failure()).isNull();
         }
@@ -169,14 +168,14 @@ class WorkerThreadsIT {
                         (key, value, last) -> aggregated.incrementAndGet(),
                         Materialized.with(Serdes.String(), Serdes.Integer()));
 
-        try (var app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+        try (var app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             app.start();
             soon().until(() -> seen.containsAll(Set.of("0 0", "later")));
             app.close(Duration.ZERO);
             isClosing.complete(true);
             app.awaitEnd();
         }
-        try (var app = new StreamsApp(builder.build(), config(), Embedded.on(splashdam))) {
+        try (var app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
             app.start();
             soon().until(() -> committedInputs() == PARTITIONS * 1_000 + 1);
         }
@@ -195,15 +194,15 @@ class WorkerThreadsIT {
             isClosing.join();
             return Collections.nCopies(4, value);
         };
-        StreamsApp app = start(mapper, (key, value) -> {}, config().withMaxCacheBytes(0));
+        KafkaStreams app = start(mapper, (key, value) -> {}, config().with("statestore.cache.max.bytes", 0));
         try (app) {
             soon().until(() -> seen.get() > 0);
-            InputOffsets read = app.started().threads().get(0).inputOffsets();
+            InputOffsets read = app.internals().started().threads().get(0).inputOffsets();
             soon().until(() -> IntStream.range(0, PARTITIONS)
                     .allMatch(partition -> read.lastRead(new TopicPartition("numbers", partition)) == 9_999));
             app.close(Duration.ZERO);
             isClosing.complete(true);
-            soon().until(() -> app.state().hasEnded());
+            soon().until(() -> app.state().hasCompletedShutdown());
         }
 
         assertThat(app.failure()).isNull();
@@ -246,7 +245,8 @@ class WorkerThreadsIT {
                         .repartition(Repartitioned.with(Serdes.String(), Serdes.String())))
                 .mapValues(value -> value.repeat(30))
                 .to("counted", Produced.with(Serdes.String(), Serdes.String()));
-        try (var app = new StreamsApp(builder.build(), config().withMaxCacheBytes(0), Embedded.on(splashdam))) {
+        try (var app = new KafkaStreams(
+                builder.build(), config().with("statestore.cache.max.bytes", 0), Embedded.on(splashdam))) {
             app.start();
             soon().until(() -> app.failure() != null || committedInputs() == inputs);
             assertThat(app.failure()).isNull();
@@ -255,12 +255,12 @@ class WorkerThreadsIT {
 
     @Test
     void functionOnAWorkerMayQueryAStore() {
-        AtomicReference<StreamsApp> started = new AtomicReference<>();
+        AtomicReference<KafkaStreams> started = new AtomicReference<>();
         Function<String, List<String>> querying = value -> {
             Long none = started.get().<String, Long>store("counts").get("no such key");
             return none == null ? List.of(value) : List.of();
         };
-        try (StreamsApp app = start(querying, (key, value) -> {}, config())) {
+        try (KafkaStreams app = start(querying, (key, value) -> {}, config())) {
             started.set(app);
             soon().until(() -> app.state() == State.RUNNING);
             write(5);
@@ -270,14 +270,14 @@ class WorkerThreadsIT {
 
     @Test
     void functionOnAWorkerDoesNotWaitForItselfWhenItClosesTheApplication() {
-        CompletableFuture<StreamsApp> started = new CompletableFuture<>();
+        CompletableFuture<KafkaStreams> started = new CompletableFuture<>();
         CompletableFuture<Boolean> hasEnded = new CompletableFuture<>();
         Function<String, List<String>> closing = value -> {
             hasEnded.complete(started.join().close(Duration.ofMinutes(1)));
             return List.of(value);
         };
         write(1);
-        try (StreamsApp app = start(closing, (key, value) -> {}, config())) {
+        try (KafkaStreams app = start(closing, (key, value) -> {}, config())) {
             started.complete(app);
             soon().until(() -> app.state() == State.NOT_RUNNING);
         }
@@ -306,8 +306,10 @@ class WorkerThreadsIT {
                 .repartition()
                 .foreach((key, value) -> received.incrementAndGet());
         write(1);
-        try (StreamsApp app =
-                new StreamsApp(builder.build(), config().withDefaultSerdes(serde, serde), Embedded.on(splashdam))) {
+        try (KafkaStreams app = new KafkaStreams(
+                builder.build(),
+                config().with("default.key.serde", serde).with("default.value.serde", serde),
+                Embedded.on(splashdam))) {
             app.start();
             soon().until(() -> received.get() == PARTITIONS);
         }
@@ -317,9 +319,8 @@ class WorkerThreadsIT {
     @Test
     void tasksStayOnTheStreamThreadIfAHandlerMayWriteDeadLetters() {
         write(1);
-        ExceptionHandlers handlers =
-                ExceptionHandlers.failing().withDeserialization(new LogAndContinueExceptionHandler());
-        try (StreamsApp app = start(List::of, (key, value) -> {}, config().withHandlers(handlers))) {
+        try (KafkaStreams app =
+                start(List::of, (key, value) -> {}, config().with("deserialization.exception.handler", "continue"))) {
             awaitCounts(1);
             assertThat(app.failure()).isNull();
         }
@@ -338,15 +339,15 @@ class WorkerThreadsIT {
                 .sum();
     }
 
-    private AppConfig config() {
-        return AppConfig.of("workers")
-                .withStateDir(temp)
-                .withStore(StoreKind.IN_MEMORY)
-                .withThreads(3);
+    private StreamsConfig config() {
+        return StreamsConfig.of("workers")
+                .with("state.dir", temp)
+                .with("default.dsl.store", "in_memory")
+                .with("num.stream.threads", 3);
     }
 
-    private StreamsApp start(
-            Function<String, List<String>> mapper, BiConsumer<String, String> downstream, AppConfig config) {
+    private KafkaStreams start(
+            Function<String, List<String>> mapper, BiConsumer<String, String> downstream, StreamsConfig config) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
                 .peek((key, value) -> threads.add(Thread.currentThread()))
@@ -358,7 +359,7 @@ class WorkerThreadsIT {
                 .count(Materialized.as("counts"))
                 .toStream()
                 .to("counted", Produced.with(Serdes.String(), Serdes.Long()));
-        StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+        KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam));
         app.start();
         return app;
     }

@@ -6,9 +6,9 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.connect.file.LineSource;
 import io.splashdam.samples.wordcount.WordCount;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class DemoRun {
     private static final long CHECK_INTERVAL_NS = 2_000_000;
 
     private final LocalClient client;
-    private final StreamsApp app;
+    private final KafkaStreams app;
     private final long readyMs;
     private long lines;
 
@@ -44,8 +44,10 @@ final class DemoRun {
         readyMs = ManagementFactory.getRuntimeMXBean().getUptime();
         client.createTopicIfAbsent(WordCount.LINES, PARTITIONS, Map.of());
         client.createTopicIfAbsent(WordCount.COUNTS, PARTITIONS, Map.of());
-        app = new StreamsApp(
-                WordCount.topology(), AppConfig.of(APPLICATION).withStateDir(stateDirectory), Embedded.on(splashdam));
+        app = new KafkaStreams(
+                WordCount.topology(),
+                StreamsConfig.of(APPLICATION).with("state.dir", stateDirectory),
+                Embedded.on(splashdam));
     }
 
     /**

@@ -2,8 +2,8 @@ package io.splashdam.app.run;
 
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -106,7 +106,7 @@ final class ApplicationClass {
 
     // The method has no parameter for the settings.
     @SuppressWarnings("unused")
-    private static ProcessorTopology topology(Class<?> type, Method method, AppConfig config) {
+    private static ProcessorTopology topology(Class<?> type, Method method, StreamsConfig config) {
         try {
             return (ProcessorTopology) method.invoke(null);
         } catch (InvocationTargetException e) {

@@ -1,7 +1,7 @@
 package io.splashdam.app.run;
 
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -39,21 +39,21 @@ final class RunMonitor {
     }
 
     /** Returns when the run is complete, the application has stopped, or {@code stopRequested} has been counted down. */
-    void follow(@Nullable StreamsApp app, CountDownLatch stopRequested) throws InterruptedException {
+    void follow(@Nullable KafkaStreams app, CountDownLatch stopRequested) throws InterruptedException {
         Duration wait = isEnding ? LOOK_FOR_END_EVERY : LOOK_EVERY;
         while (!hasEnded(app, stopRequested, wait) && !(isEnding && isDone(app, wait))) {
             print(connectorProgress.line(activeConnectors.done(), System.nanoTime()));
         }
     }
 
-    private static boolean hasEnded(@Nullable StreamsApp app, CountDownLatch stopRequested, Duration wait)
+    private static boolean hasEnded(@Nullable KafkaStreams app, CountDownLatch stopRequested, Duration wait)
             throws InterruptedException {
         return app == null
                 ? stopRequested.await(wait.toMillis(), TimeUnit.MILLISECONDS)
-                : app.await(State.NOT_RUNNING, wait) || app.state().hasEnded();
+                : app.await(State.NOT_RUNNING, wait) || app.state().hasCompletedShutdown();
     }
 
-    private boolean isDone(@Nullable StreamsApp app, Duration wait) throws InterruptedException {
+    private boolean isDone(@Nullable KafkaStreams app, Duration wait) throws InterruptedException {
         return activeConnectors.isExhausted()
                 && (app == null || app.awaitCaughtUp(wait) && (!isClosingWindows || app.endInput(wait)))
                 && activeConnectors.isWritten();

@@ -3,10 +3,10 @@ package io.splashdam.app.run;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an application and its connectors until they end, fail, or get SIGTERM. */
@@ -36,7 +37,7 @@ final class Runner {
     private final PrintStream out;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch stopRequested = new CountDownLatch(1);
-    private volatile @Nullable StreamsApp running;
+    private volatile @Nullable KafkaStreams running;
     private volatile boolean isClean;
 
     Runner(PrintStream out) {
@@ -53,8 +54,8 @@ final class Runner {
         Thread stop = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
-            AppConfig parsed = AppConfig.parse(options.settings());
-            AppConfig config = application == null ? parsed : application.configure(parsed);
+            StreamsConfig parsed = new StreamsConfig(options.settings());
+            StreamsConfig config = application == null ? parsed : application.configure(parsed);
             String format = options.print();
             if (format != null && application != null) {
                 print(application.topology(config), format);
@@ -71,7 +72,7 @@ final class Runner {
                     : embedded(application, config, data, options);
             isClean = code == 0;
             return code;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | ConfigException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
         } catch (TopologyException e) {
             throw new CommandFailure(ExitCode.FAILED, "the topology of " + options.app() + ": " + e.getMessage(), "");
@@ -95,7 +96,7 @@ final class Runner {
         return String.valueOf(options.bootstrap());
     }
 
-    private int embedded(@Nullable Application application, AppConfig config, Path data, RunOptions options) {
+    private int embedded(@Nullable Application application, StreamsConfig config, Path data, RunOptions options) {
         try (Splashdam splashdam = Splashdam.open(data)) {
             Integer port = options.listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
@@ -107,7 +108,7 @@ final class Runner {
 
     private int run(
             @Nullable Application application,
-            AppConfig config,
+            StreamsConfig config,
             LogClient logClient,
             String where,
             RunOptions options) {
@@ -143,14 +144,14 @@ final class Runner {
 
     private void run(
             ProcessorTopology topology,
-            AppConfig config,
+            StreamsConfig config,
             LogClient logClient,
             String where,
             @Nullable String http,
             long beginNs,
             RunMonitor runMonitor)
             throws InterruptedException {
-        try (StreamsApp app = new StreamsApp(topology, config, logClient);
+        try (KafkaStreams app = new KafkaStreams(topology, config, logClient);
                 @Nullable StateServer server = http == null ? null : StateServer.start(app, http)) {
             running = app;
             app.start();
@@ -160,9 +161,8 @@ final class Runner {
             }
             // Necessary if a connector failed before the application was assigned to the field.
             app.close();
-            State end = app.awaitEnd();
             Throwable failure = app.failure();
-            if (end == State.ERROR && failure != null) {
+            if (failure != null) {
                 throw new CommandFailure(codeOf(failure), String.valueOf(failure.getMessage()), "");
             }
         }
@@ -176,7 +176,7 @@ final class Runner {
     /** Stops the application and the connectors. Thread-safe. */
     private void end() {
         stopRequested.countDown();
-        StreamsApp app = running;
+        KafkaStreams app = running;
         if (app != null) {
             app.close();
         }

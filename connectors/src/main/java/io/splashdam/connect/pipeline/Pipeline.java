@@ -3,9 +3,10 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import java.time.Duration;
 import java.util.List;
@@ -21,14 +22,14 @@ import org.slf4j.LoggerFactory;
  * builder.stream(Sources.of("lines", FileTail.of(Path.of("access.log"))), Consumed.with(Serdes.String(), Serdes.String()))
  *         .filter((key, line) -> line.contains(" 500 "))
  *         .to(Sinks.of("errors", FileSink.into(Path.of("errors"))), Produced.with(Serdes.String(), Serdes.String()));
- * try (Pipeline pipeline = new Pipeline(builder.build(), AppConfig.of("errors"), Embedded.on(splashdam))) {
+ * try (Pipeline pipeline = new Pipeline(builder.build(), StreamsConfig.of("errors"), Embedded.on(splashdam))) {
  *     pipeline.start();
  *     pipeline.app().awaitEnd();
  * }
  * }</pre>
  *
  * A connector that fails does not stop the others. New records wait in its topic, {@link #status} returns the reason,
- * and {@link ConnectRunner#restart} continues. Thread-safe.
+ * and {@link ConnectRunner#restart} continues. An embedded broker closes its pipelines before it stops. Thread-safe.
  */
 public final class Pipeline implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
@@ -36,32 +37,37 @@ public final class Pipeline implements AutoCloseable {
     private static final long CHECK_MS = 5;
 
     private final Topology topology;
-    private final AppConfig config;
+    private final StreamsConfig config;
     private final LogClient logClient;
-    private final StreamsApp app;
+    private final KafkaStreams app;
     private final ConnectRunner connectors;
+    private volatile Runnable leaveHost = () -> {};
 
     /**
      * Creates a pipeline. {@link #start} starts it.
      *
      * @param logClient is closed with the pipeline
      */
-    public Pipeline(Topology topology, AppConfig config, LogClient logClient) {
+    public Pipeline(Topology topology, StreamsConfig config, LogClient logClient) {
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;
-        this.app = new StreamsApp(topology.withoutConnectors(), config, logClient);
+        this.app = new KafkaStreams(topology.withoutConnectors(), config, logClient);
         this.connectors = new ConnectRunner(config.applicationId(), logClient);
     }
 
     /**
      * Creates the missing topics of the connectors, and starts the connectors and the topology.
      *
-     * @throws RuntimeException as {@link StreamsApp#start} does
+     * @throws RuntimeException as {@link KafkaStreams#start} does
      */
     public void start() {
         PipelineConnectors.start(connectors, logClient, topology.connectors(), Map.of(), false);
         app.start();
+        HostBroker host = logClient.host();
+        if (host != null) {
+            leaveHost = host.beforeClose(this::close);
+        }
         log.info(
                 "Started pipeline {} with {} connectors",
                 config.applicationId(),
@@ -69,7 +75,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** Returns the application that runs the topology. */
-    public StreamsApp app() {
+    public KafkaStreams app() {
         return app;
     }
 
@@ -105,7 +111,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private boolean hasFailed() {
-        return app.state().hasEnded() || status().stream().anyMatch(each -> each.state() == ConnectorState.FAILED);
+        return app.state().hasCompletedShutdown()
+                || status().stream().anyMatch(each -> each.state() == ConnectorState.FAILED);
     }
 
     @Override
@@ -116,6 +123,7 @@ public final class Pipeline implements AutoCloseable {
             connectors.close();
             // Closes the log client again, because connectors may have used it after the application had closed it.
             logClient.close();
+            leaveHost.run();
         }
     }
 }

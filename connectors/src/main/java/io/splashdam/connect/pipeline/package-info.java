@@ -3,7 +3,7 @@
  *
  * <pre>
  *   source.NAME.type, source.NAME.… ─► SourceTypes ─► SourceConnector ┐
- *   sink.NAME.type,   sink.NAME.…   ─► SinkTypes   ─► SinkConnector   ┴─► ConnectRunner ◄─ Pipeline ─► StreamsApp
+ *   sink.NAME.type,   sink.NAME.…   ─► SinkTypes   ─► SinkConnector   ┴─► ConnectRunner ◄─ Pipeline ─► KafkaStreams
  *   builder.stream(Sources.of(…)), stream.to(Sinks.of(…)) ────────────────► Topology.endpoints ┘
  * </pre>
  *

@@ -8,9 +8,9 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -51,8 +51,10 @@ class PipelineIT {
         return builder.build();
     }
 
-    private AppConfig config() {
-        return AppConfig.of("errors").withStateDir(temp.resolve("state")).withCommitIntervalMs(10);
+    private StreamsConfig config() {
+        return StreamsConfig.of("errors")
+                .with("state.dir", temp.resolve("state"))
+                .with("commit.interval.ms", 10);
     }
 
     @Test
@@ -99,7 +101,7 @@ class PipelineIT {
     @Test
     void applicationWithoutPipelineRejectsConnectors() {
         try (Splashdam splashdam = Splashdam.inMemory();
-                StreamsApp app = new StreamsApp(topology(), config(), Embedded.on(splashdam))) {
+                KafkaStreams app = new KafkaStreams(topology(), config(), Embedded.on(splashdam))) {
             assertThatThrownBy(app::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageStartingWith(

@@ -13,6 +13,7 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,8 +134,8 @@ class ConnectRunnerIT {
     void anotherNodeTakesOverFromAFailedConnector() throws IOException {
         String address = splashdam.listen(0);
         Map<String, Integer> clients = Map.of("heartbeat.interval.ms", 100);
-        LogClient firstLog = KafkaCluster.inNode(1, group -> HttpUsers.EVERYONE, address, clients);
-        LogClient secondLog = KafkaCluster.inNode(2, group -> HttpUsers.EVERYONE, address, clients);
+        LogClient firstLog = KafkaCluster.inNode(new Node(1), address, clients);
+        LogClient secondLog = KafkaCluster.inNode(new Node(2), address, clients);
         append("line\n");
         try (ConnectRunner first = new ConnectRunner("copy", firstLog);
                 ConnectRunner second = new ConnectRunner("copy", secondLog)) {
@@ -161,11 +162,8 @@ class ConnectRunnerIT {
         Map<String, Integer> clients = Map.of("heartbeat.interval.ms", 100);
         // The first node sends few heartbeats, so the second one is elected before it notices its removal.
         LogClient firstLog = KafkaCluster.inNode(
-                1,
-                group -> HttpUsers.EVERYONE,
-                address,
-                Map.of("heartbeat.interval.ms", 200_000, "session.timeout.ms", 250_000));
-        LogClient secondLog = KafkaCluster.inNode(2, group -> HttpUsers.EVERYONE, address, clients);
+                new Node(1), address, Map.of("heartbeat.interval.ms", 200_000, "session.timeout.ms", 250_000));
+        LogClient secondLog = KafkaCluster.inNode(new Node(2), address, clients);
         append("line\n");
         var opened = new CompletableFuture<Void>();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", address));
@@ -377,6 +375,24 @@ class ConnectRunnerIT {
             awaitState(runner, "out", ConnectorState.FAILED);
             assertThat(runner.status("out").error())
                     .isEqualTo("Topic none, which out reads, does not exist; create it before the connector starts");
+        }
+    }
+
+    /** Makes one broker look like several nodes of a cluster. */
+    private record Node(int nodeId) implements HostBroker {
+        @Override
+        public Path stateDirectory() {
+            return null;
+        }
+
+        @Override
+        public HttpUsers readersOf(String group) {
+            return HttpUsers.EVERYONE;
+        }
+
+        @Override
+        public Runnable beforeClose(Runnable action) {
+            return () -> {};
         }
     }
 }

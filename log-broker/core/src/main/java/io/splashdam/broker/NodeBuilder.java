@@ -152,6 +152,8 @@ public final class NodeBuilder {
         InstantSource clock = InstantSource.system();
         ControlPlane controlPlane = Broker.joinCluster(config, disk, clock, cancelled);
         return Splashdam.ready(
-                Broker.start(config, disk, Broker.Threads.OWN, clock, new SecureRandom(), controlPlane), true);
+                Broker.start(config, disk, Broker.Threads.OWN, clock, new SecureRandom(), controlPlane),
+                directory,
+                true);
     }
 }

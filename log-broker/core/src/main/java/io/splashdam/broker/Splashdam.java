@@ -14,6 +14,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements an embedded broker: the log runs inside this process and opens no network port until {@link #listen} is
@@ -36,7 +39,12 @@ public final class Splashdam implements AutoCloseable {
     /** The configured listeners, if they were opened at the start. */
     private final List<ListenerFactory.Listener> listeners;
 
-    private Splashdam(Broker broker, List<ListenerFactory.Listener> listeners) {
+    private final @Nullable Path directory;
+    private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
+    private final Thread shutdownHook = new Thread(this::close, "splashdam-close");
+
+    private Splashdam(Broker broker, @Nullable Path directory, List<ListenerFactory.Listener> listeners) {
+        this.directory = directory;
         this.listeners = listeners;
         this.broker = broker;
     }
@@ -62,12 +70,14 @@ public final class Splashdam implements AutoCloseable {
      */
     public static Splashdam open(Path directory, Map<String, String> settings) {
         try {
-            return ready(Broker.start(
-                    BrokerConfig.of(SecurityDirectory.addTo(settings, directory)),
-                    new FileDisk(directory),
-                    Broker.Threads.OWN,
-                    InstantSource.system(),
-                    new SecureRandom()));
+            return ready(
+                    Broker.start(
+                            BrokerConfig.of(SecurityDirectory.addTo(settings, directory)),
+                            new FileDisk(directory),
+                            Broker.Threads.OWN,
+                            InstantSource.system(),
+                            new SecureRandom()),
+                    directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -86,23 +96,25 @@ public final class Splashdam implements AutoCloseable {
     /** Opens a log in memory with the given broker settings. */
     public static Splashdam inMemory(Map<String, String> settings) {
         try {
-            return ready(Broker.start(
-                    BrokerConfig.of(settings),
-                    new MemoryDisk(),
-                    Broker.Threads.CALLER,
-                    InstantSource.system(),
-                    new SecureRandom()));
+            return ready(
+                    Broker.start(
+                            BrokerConfig.of(settings),
+                            new MemoryDisk(),
+                            Broker.Threads.CALLER,
+                            InstantSource.system(),
+                            new SecureRandom()),
+                    null);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 
-    private static Splashdam ready(Broker broker) throws IOException {
+    private static Splashdam ready(Broker broker, @Nullable Path directory) throws IOException {
         // Other brokers connect to the addresses that this one has registered.
-        return ready(broker, broker.controlPlane() != null);
+        return ready(broker, directory, broker.controlPlane() != null);
     }
 
-    static Splashdam ready(Broker broker, boolean opensListeners) throws IOException {
+    static Splashdam ready(Broker broker, @Nullable Path directory, boolean opensListeners) throws IOException {
         ControlPlane controlPlane = broker.controlPlane();
         List<ListenerFactory.Listener> listeners = new ArrayList<>();
         try {
@@ -119,7 +131,7 @@ public final class Splashdam implements AutoCloseable {
             broker.close();
             throw e;
         }
-        return new Splashdam(broker, listeners);
+        return new Splashdam(broker, directory, listeners);
     }
 
     /**
@@ -159,12 +171,51 @@ public final class Splashdam implements AutoCloseable {
         return broker;
     }
 
+    /** Returns the data directory, or nothing if the log is in memory. */
+    public Optional<Path> directory() {
+        return Optional.ofNullable(directory);
+    }
+
     /**
-     * Shuts the broker down: closes the listeners, completes the appends in progress and closes the logs. A node of a
-     * cluster first moves its leaderships to other brokers. Close the applications that run on it before.
+     * Makes the JVM call {@link #close} when it exits, for example on SIGTERM or Ctrl-C, and returns this broker. It is
+     * for programs without a framework that closes their components. Must be called at most once.
+     */
+    public Splashdam closeOnExit() {
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
+        return this;
+    }
+
+    /**
+     * Makes {@link #close} run an action first, while the broker still works. Applications that run on this broker
+     * register themselves. Later actions run before earlier ones, and must tolerate several calls.
+     *
+     * @return an action that cancels the registration
+     */
+    public Runnable beforeClose(Runnable action) {
+        beforeClose.add(0, action);
+        return () -> beforeClose.remove(action);
+    }
+
+    /**
+     * Shuts the broker down: closes the applications that run on it and the listeners, completes the appends in
+     * progress, and closes the logs. A node of a cluster first moves its leaderships to other brokers.
      */
     @Override
     public void close() {
+        try {
+            beforeClose.forEach(Runnable::run);
+        } finally {
+            closeBroker();
+        }
+    }
+
+    /** The lock keeps the shutdown hook, and so the JVM, alive while another thread closes the broker. */
+    private synchronized void closeBroker() {
         broker.close();
+        try {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+        } catch (IllegalStateException e) {
+            // The JVM is exiting.
+        }
     }
 }

@@ -2,9 +2,9 @@ package io.splashdam.perf.soak;
 
 import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.kafka.soak.MixedLoad;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.kstream.Consumed;
@@ -35,17 +35,18 @@ final class SoakApplication {
     /** Runs until standard input is closed. The arguments are the broker's address and the state directory. */
     public static void main(String[] args) throws IOException {
         // The limits are small, so that they are reached during the warm-up.
-        AppConfig config = AppConfig.parse(Map.of(
+        StreamsConfig config = new StreamsConfig(Map.of(
                 "application.id", "soak",
                 "processing.guarantee", "exactly_once",
                 "state.dir", args[1],
                 "state.memory", "8mb",
                 "statestore.cache.max.bytes", "1mb",
                 "windowstore.changelog.additional.retention.ms", "60000"));
-        try (var app = new StreamsApp(topology(), config, KafkaCluster.at(args[0], Map.of()))) {
-            app.setFailureHandler(failure -> {
-                failure.printStackTrace();
-                Runtime.getRuntime().halt(1);
+        try (var app = new KafkaStreams(topology(), config, KafkaCluster.at(args[0], Map.of()))) {
+            app.setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(1);
+                }
             });
             app.start();
             System.in.readAllBytes();

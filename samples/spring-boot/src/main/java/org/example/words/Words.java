@@ -1,6 +1,6 @@
 package org.example.words;
 
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -11,12 +11,12 @@ import org.springframework.stereotype.Service;
 @Service
 class Words {
     private final KafkaTemplate<String, String> kafka;
-    private final StreamsApp app;
+    private final KafkaStreams app;
     private final ApplicationEventPublisher events;
 
     record Counted(String word, long count) {}
 
-    Words(KafkaTemplate<String, String> kafka, StreamsApp app, ApplicationEventPublisher events) {
+    Words(KafkaTemplate<String, String> kafka, KafkaStreams app, ApplicationEventPublisher events) {
         this.kafka = kafka;
         this.app = app;
         this.events = events;

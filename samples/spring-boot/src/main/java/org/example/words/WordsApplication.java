@@ -1,9 +1,9 @@
 package org.example.words;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -48,9 +48,8 @@ public class WordsApplication {
     }
 
     @Bean(initMethod = "start")
-    StreamsApp streamsApp(Topology topology, Splashdam splashdam, @Value("${words.directory}") String directory) {
-        AppConfig config = AppConfig.of("words").withStateDir(Path.of(directory, "streams"));
-        return new StreamsApp(topology, config, Embedded.on(splashdam));
+    KafkaStreams streams(Topology topology, Splashdam splashdam) {
+        return new KafkaStreams(topology, StreamsConfig.of("words"), Embedded.on(splashdam));
     }
 
     /** Connects Spring's Kafka clients to the embedded broker. */

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +34,9 @@ class WordsApplicationIT {
     }
 
     private void addLineAndExpect(long count) {
-        StreamsApp app;
+        KafkaStreams app;
         try (ConfigurableApplicationContext context = start()) {
-            app = context.getBean(StreamsApp.class);
+            app = context.getBean(KafkaStreams.class);
             Words words = context.getBean(Words.class);
 
             words.add("to be or not to be");

@@ -5,8 +5,8 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
 import io.splashdam.samples.Sample;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -90,7 +90,7 @@ public final class AccessLog implements Sample {
     }
 
     private static void read(Splashdam splashdam, Path log, Path directory) throws InterruptedException {
-        AppConfig config = AppConfig.of("access-log-alerts").withStateDir(directory.resolve("state"));
+        StreamsConfig config = StreamsConfig.of("access-log-alerts").with("state.dir", directory.resolve("state"));
         try (Pipeline pipeline = new Pipeline(topology(log), config, Embedded.on(splashdam))) {
             pipeline.start();
             pipeline.awaitExhausted(Duration.ofSeconds(30));

@@ -2,9 +2,9 @@ package io.splashdam.samples.enrichment;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.samples.Sample;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -46,8 +46,8 @@ public final class Enrichment implements Sample {
             for (String topic : new String[] {ORDERS, CUSTOMERS, SHIPMENTS}) {
                 splashdam.client().createTopicIfAbsent(topic, 2, Map.of());
             }
-            AppConfig config = AppConfig.of("enrichment").withStateDir(directory.resolve("state"));
-            try (StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam));
+            StreamsConfig config = StreamsConfig.of("enrichment").with("state.dir", directory.resolve("state"));
+            try (KafkaStreams app = new KafkaStreams(topology(), config, Embedded.on(splashdam));
                     var customers = TopicWriter.of(splashdam, CUSTOMERS, TEXT, TEXT);
                     var orders = TopicWriter.of(splashdam, ORDERS, TEXT, TEXT)) {
                 app.start();

@@ -2,10 +2,10 @@ package io.splashdam.samples.newsfeed;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.samples.Sample;
-import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -85,8 +85,8 @@ public final class NewsFeed implements Sample {
     private static Map<String, Posts> buildFeeds(Splashdam splashdam, String feeds, Path directory)
             throws InterruptedException {
         splashdam.client().createTopicIfAbsent(feeds, 1, Map.of("cleanup.policy", "compact"));
-        AppConfig config = AppConfig.of(feeds).withStateDir(directory.resolve("state"));
-        try (StreamsApp app = new StreamsApp(topology(feeds), config, Embedded.on(splashdam))) {
+        StreamsConfig config = StreamsConfig.of(feeds).with("state.dir", directory.resolve("state"));
+        try (KafkaStreams app = new KafkaStreams(topology(feeds), config, Embedded.on(splashdam))) {
             app.start();
             app.awaitCaughtUp(Duration.ofSeconds(30));
         }

@@ -2,9 +2,9 @@ package io.splashdam.samples.pageviews;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.samples.Sample;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -52,8 +52,8 @@ public final class PageViews implements Sample {
             splashdam.client().createTopicIfAbsent(VISITS, 1, Map.of());
             splashdam.client().createTopicIfAbsent(VIEWS, 1, Map.of());
             writeVisits(splashdam);
-            AppConfig config = AppConfig.of("page-views").withStateDir(directory.resolve("state"));
-            try (StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam))) {
+            StreamsConfig config = StreamsConfig.of("page-views").with("state.dir", directory.resolve("state"));
+            try (KafkaStreams app = new KafkaStreams(topology(), config, Embedded.on(splashdam))) {
                 app.start();
                 app.awaitCaughtUp(Duration.ofSeconds(30));
             }

@@ -2,9 +2,9 @@ package io.splashdam.samples.payments;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.samples.Sample;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -86,9 +86,10 @@ public final class Payments implements Sample {
     /** Runs the application in the child process that is killed. */
     public static void main(String[] args) throws InterruptedException {
         Path directory = Path.of(args[0]);
-        AppConfig config = AppConfig.of("payments").withStateDir(directory.resolve("state"));
+        StreamsConfig config = StreamsConfig.of("payments").with("state.dir", directory.resolve("state"));
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
-                StreamsApp app = new StreamsApp(topology(Long.parseLong(args[1])), config, Embedded.on(splashdam))) {
+                KafkaStreams app =
+                        new KafkaStreams(topology(Long.parseLong(args[1])), config, Embedded.on(splashdam))) {
             app.start();
             app.awaitCaughtUp(Duration.ofSeconds(60));
         }

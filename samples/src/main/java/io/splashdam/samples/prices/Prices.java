@@ -5,8 +5,8 @@ import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
 import io.splashdam.samples.Sample;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -54,7 +54,7 @@ public final class Prices implements Sample {
                 Files.copy(Objects.requireNonNull(shipped), inbox.resolve(mail));
             }
         }
-        AppConfig config = AppConfig.of("prices").withStateDir(directory.resolve("state"));
+        StreamsConfig config = StreamsConfig.of("prices").with("state.dir", directory.resolve("state"));
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
                 Pipeline pipeline = new Pipeline(topology(inbox), config, Embedded.on(splashdam))) {
             pipeline.start();

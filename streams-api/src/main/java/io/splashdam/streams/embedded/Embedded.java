@@ -8,6 +8,7 @@ import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutOfRangePolicy;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
@@ -27,8 +28,9 @@ import java.util.stream.Collectors;
  *
  * <pre>{@code
  * try (Splashdam splashdam = Splashdam.open(Path.of("data"));
- *         StreamsApp app = new StreamsApp(topology, config, Embedded.on(splashdam))) {
- *     app.start();
+ *         KafkaStreams streams = new KafkaStreams(topology, config, Embedded.on(splashdam))) {
+ *     streams.start();
+ *     streams.awaitEnd();
  * }
  * }</pre>
  *
@@ -45,17 +47,18 @@ public final class Embedded implements LogClient {
     private static final Pattern CLIENT_PLUG_INS = Pattern.compile(
             "((main\\.|restore\\.|global\\.)?consumer\\.|producer\\.)?(interceptor\\.classes|partitioner\\.class)");
 
+    private final HostBroker host;
     private final LocalClient client;
     private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
 
-    private Embedded(LocalClient client) {
-
-        this.client = client;
+    private Embedded(Splashdam splashdam) {
+        this.host = new EmbeddedHost(splashdam);
+        this.client = splashdam.client();
     }
 
     /** Returns the connection of an application to this broker. */
     public static LogClient on(Splashdam splashdam) {
-        return on(splashdam.client());
+        return on(splashdam, Map.of());
     }
 
     /**
@@ -67,17 +70,9 @@ public final class Embedded implements LogClient {
      * @throws StartFailure if the broker belongs to a cluster, and {@code kafka-clients} is not on the class path
      */
     public static LogClient on(Splashdam splashdam, Map<String, ?> clientConfig) {
-        return on(splashdam.client(), clientConfig);
-    }
-
-    /** Returns the connection of an application to the broker of this client. */
-    public static LogClient on(LocalClient client) {
-        return on(client, Map.of());
-    }
-
-    private static LogClient on(LocalClient client, Map<String, ?> clientConfig) {
+        LocalClient client = splashdam.client();
         if (!client.cluster().isCluster()) {
-            return new Embedded(client).withSettings(clientConfig);
+            return new Embedded(splashdam).withSettings(clientConfig);
         }
         try {
             Class.forName("org.apache.kafka.clients.consumer.CloseOptions");
@@ -87,7 +82,7 @@ public final class Embedded implements LogClient {
         }
         Map<String, Object> settings = new HashMap<>(client.clientSettings());
         settings.putAll(clientConfig);
-        return KafkaCluster.inNode(client.cluster().nodeId(), client::readersOf, client.bootstrapServers(), settings);
+        return KafkaCluster.inNode(new EmbeddedHost(splashdam), client.bootstrapServers(), settings);
     }
 
     @Override
@@ -98,10 +93,15 @@ public final class Embedded implements LogClient {
                     && !List.of().equals(value)) {
                 throw new StartFailure(key + "=" + value + " would have no effect, because an application in the"
                         + " process of a single broker uses no Kafka clients. Remove the setting, or connect to the"
-                        + " broker's listener with KafkaCluster.at or KafkaStreams");
+                        + " broker's listener with bootstrap.servers");
             }
         });
         return this;
+    }
+
+    @Override
+    public HostBroker host() {
+        return host;
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.splashdam.streams.http;
 
 import io.splashdam.state.StorePage;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.app.AskedStore;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StoreOwner;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.picture.TopologyPicture;
@@ -27,12 +28,14 @@ final class RequestRouter {
 
     private static final List<String> ADDRESSES = List.of("/", "/topology", "/stores/STORE", "/stores/STORE/KEY");
 
-    private final StreamsApp app;
+    private final KafkaStreams streams;
+    private final Lifecycle app;
     private final String scheme;
 
-    RequestRouter(StreamsApp app, String scheme) {
+    RequestRouter(KafkaStreams streams, String scheme) {
         this.scheme = scheme;
-        this.app = app;
+        this.streams = streams;
+        this.app = streams.internals();
     }
 
     /**
@@ -66,10 +69,10 @@ final class RequestRouter {
 
     private Map<String, Object> application() {
         Map<String, Object> content = new LinkedHashMap<>();
-        content.put("application.id", app.applicationId());
+        content.put("application.id", app.context().settings().applicationId());
         content.put("state", app.state().toString());
         content.put("stores", new TreeSet<>(app.topology().storeNames()));
-        content.put("droppedRecords", app.droppedRecords());
+        content.put("droppedRecords", streams.droppedRecords());
         return content;
     }
 
@@ -97,13 +100,13 @@ final class RequestRouter {
                     "There is no store " + name + ". The stores are "
                             + new TreeSet<>(app.topology().storeNames()));
         }
-        if (app.state() != State.RUNNING && app.state() != State.REBALANCING) {
+        if (!app.state().isRunningOrRebalancing()) {
             throw new QueryFailure(
                     QueryResponse.UNAVAILABLE,
                     "The application is in the state " + app.state()
                             + ". Its stores can be queried only while it is running");
         }
-        return app.asked(name);
+        return new AppQueries(app).asked(name);
     }
 
     private QueryResponse rows(String name, @Nullable String query) {

@@ -6,8 +6,9 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.app.AppQueries;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import java.io.IOException;
@@ -78,30 +79,34 @@ public final class StateServer implements AutoCloseable {
      * @throws IllegalArgumentException if the address is invalid
      * @throws StartFailure if the server cannot listen on the address
      */
-    public static StateServer start(StreamsApp app, String address) {
+    public static StateServer start(KafkaStreams app, String address) {
         return start(app, address, null);
     }
 
     /**
-     * Starts a server like {@link #start(StreamsApp, String)}, with a certificate of its own.
+     * Starts a server like {@link #start(KafkaStreams, String)}, with a certificate of its own.
      *
      * @param tls the context for HTTPS. If it is null and logins need encryption, the certificate is that of the embedded broker, or else
      *     that of the system property {@code javax.net.ssl.keyStore}
      */
-    public static StateServer start(StreamsApp app, String address, @Nullable SSLContext tls) {
+    public static StateServer start(KafkaStreams app, String address, @Nullable SSLContext tls) {
         InetSocketAddress at = parse(address);
         boolean isLoopback = !at.isUnresolved() && at.getAddress().isLoopbackAddress();
-        HttpUsers users = app.readers();
+        HttpUsers users = new AppQueries(app.internals()).readers();
         SSLContext context = tls == null && users.isSecured() && !isLoopback ? defaultTls(users, address) : tls;
         var guard = new HttpGuard(users, "READ on the application's group", isLoopback ? at.getHostString() : null);
         var router = new RequestRouter(app, context == null ? "http" : "https");
         try {
-            StateServer created = new StateServer(bind(at, context), router, guard, app.applicationId());
+            StateServer created = new StateServer(
+                    bind(at, context),
+                    router,
+                    guard,
+                    app.internals().context().settings().applicationId());
             created.server.createContext("/", created::handle);
             created.server.setExecutor(created.threads);
             created.server.start();
             if (app.state() == State.CREATED) {
-                app.advertise(advertisedAddress(created.address()));
+                app.internals().advertise(advertisedAddress(created.address()));
             }
             return created;
         } catch (IOException e) {

@@ -1,8 +1,8 @@
 package io.splashdam.streams.chain;
 
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.kstream.Consumed;
@@ -66,7 +66,7 @@ record Chain(boolean isCaching) {
     }
 
     /** Upstream first. */
-    List<StreamsApp> apps(Path stateDir, LogClient logClient, StateRestoreListener listener) {
+    List<KafkaStreams> apps(Path stateDir, LogClient logClient, StateRestoreListener listener) {
         return Stream.of(
                         app("sift", sift(), stateDir, logClient),
                         app("fold", fold("sifted", "folded", this::firstFold), stateDir, logClient),
@@ -75,13 +75,14 @@ record Chain(boolean isCaching) {
                 .toList();
     }
 
-    private StreamsApp app(String id, Topology topology, Path stateDir, LogClient logClient) {
-        AppConfig config = AppConfig.of(id)
-                .withStateDir(stateDir)
-                .withDefaultSerdes(Serdes.String(), Serdes.Long())
-                .withCommitIntervalMs(50)
-                .withStateFlushIntervalMs(200)
-                .withMaxCacheBytes(isCaching ? 4 << 20 : 0);
-        return new StreamsApp(topology, config, logClient);
+    private KafkaStreams app(String id, Topology topology, Path stateDir, LogClient logClient) {
+        StreamsConfig config = StreamsConfig.of(id)
+                .with("state.dir", stateDir)
+                .with("default.key.serde", Serdes.String())
+                .with("default.value.serde", Serdes.Long())
+                .with("commit.interval.ms", 50)
+                .with("state.flush.interval.ms", 200)
+                .with("statestore.cache.max.bytes", isCaching ? 4 << 20 : 0);
+        return new KafkaStreams(topology, config, logClient);
     }
 }

@@ -2,8 +2,8 @@ package io.splashdam.streams.chain;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -104,18 +104,22 @@ final class ChainChild implements AutoCloseable {
             logClient = KafkaCluster.at(bootstrap, Map.of());
             Chain.TOPICS.forEach(topic -> logClient.createTopicIfAbsent(topic, Chain.PARTITIONS, Map.of()));
         }
-        List<StreamsApp> apps = chain.apps(directory.resolve("state"), logClient, new StateRestoreListener() {
+        List<KafkaStreams> apps = chain.apps(directory.resolve("state"), logClient, new StateRestoreListener() {
             @Override
             public void onRestoreStart(
                     org.apache.kafka.common.TopicPartition changelog, String store, long from, long to, String reason) {
                 System.out.println("restore " + changelog + " " + from + " " + to + " " + reason);
             }
         });
-        for (StreamsApp app : apps) {
-            app.setFailureHandler(failure -> Runtime.getRuntime().halt(3));
+        for (KafkaStreams app : apps) {
+            app.setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(3);
+                }
+            });
             app.start();
         }
-        for (StreamsApp app : apps) {
+        for (KafkaStreams app : apps) {
             app.await(State.RUNNING, Duration.ofMinutes(1));
         }
         System.out.println("running");

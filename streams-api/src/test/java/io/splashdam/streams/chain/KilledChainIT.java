@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -131,12 +131,12 @@ class KilledChainIT {
         Expected expected = new Expected(chain, bootstrap);
         Map<String, List<Long>> wanted = expected.out();
         assertThat(wanted).as(run).isNotEmpty();
-        List<StreamsApp> apps = chain.apps(temp.resolve("state"), logClient, new StateRestoreListener() {});
+        List<KafkaStreams> apps = chain.apps(temp.resolve("state"), logClient, new StateRestoreListener() {});
         try {
-            apps.forEach(StreamsApp::start);
+            apps.forEach(KafkaStreams::start);
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(500))
-                    .until(() -> apps.stream().anyMatch(app -> app.state().hasEnded())
+                    .until(() -> apps.stream().anyMatch(app -> app.state().hasCompletedShutdown())
                             || Expected.last(expected.read("out")).equals(Expected.last(wanted)));
             expected.check(wanted, expected.read("out"), run);
             assertThat(table(apps.get(1), "folded-store"))
@@ -147,12 +147,12 @@ class KilledChainIT {
                     .isEqualTo(Expected.last(expected.read("fold-again-out-store-changelog")))
                     .isEqualTo(Expected.last(wanted));
         } finally {
-            apps.forEach(StreamsApp::close);
+            apps.forEach(KafkaStreams::close);
         }
         return Expected.count(expected.read("in"));
     }
 
-    private static Map<String, Long> table(StreamsApp app, String store) {
+    private static Map<String, Long> table(KafkaStreams app, String store) {
         Map<String, Long> table = new HashMap<>();
         try (KeyValueIterator<String, Long> all = app.<String, Long>store(store).all()) {
             while (all.hasNext()) {

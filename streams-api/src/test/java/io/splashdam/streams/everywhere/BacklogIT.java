@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -278,7 +278,7 @@ class BacklogIT {
 
         LogClient log = Embedded.on(splashdam);
         TopicPartition in = new TopicPartition("in", 0);
-        try (StreamsApp app = start(place)) {
+        try (KafkaStreams app = start(place)) {
             await().atMost(TIMEOUT)
                     .until(() -> log.latestCommittedOffsets("backlog").getOrDefault(in, 0L) > 20);
             assertThat(app.failure()).isNull();
@@ -325,7 +325,7 @@ class BacklogIT {
         in.foreach((key, value) ->
                 await().atMost(TIMEOUT).until(() -> splashdam.client().endOffset("out", 0) > 0));
 
-        try (StreamsApp app = start(Place.TCP_WITH_LOCAL_EXCHANGE)) {
+        try (KafkaStreams app = start(Place.TCP_WITH_LOCAL_EXCHANGE)) {
             await().atMost(TIMEOUT).until(() -> app.failure() != null);
             assertThat(app.failure())
                     .hasMessageContaining("longer than transaction.timeout.ms (100 ms)")
@@ -371,7 +371,7 @@ class BacklogIT {
         ByteArrayOutputStream logged = new ByteArrayOutputStream();
         System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
 
-        try (StreamsApp app = start(Place.EMBEDDED)) {
+        try (KafkaStreams app = start(Place.EMBEDDED)) {
             await().untilAsserted(() ->
                     assertThat(logged.toString(StandardCharsets.UTF_8)).contains("{per-second="));
             assertThat(app.failure()).isNull();
@@ -395,7 +395,7 @@ class BacklogIT {
             }
             seen.add(value);
         });
-        try (StreamsApp app = start(Place.EMBEDDED)) {
+        try (KafkaStreams app = start(Place.EMBEDDED)) {
             await().atMost(TIMEOUT).until(() -> app.failure() != null);
             assertThat(app.failure()).hasMessageContaining("offset 1").hasCauseInstanceOf(IOException.class);
         }
@@ -454,18 +454,19 @@ class BacklogIT {
         }
     }
 
-    private StreamsApp start(Place place) {
-        AppConfig config = AppConfig.parse(settings)
-                .withStateDir(temp)
-                .withExchange(place.exchange())
-                .withDefaultSerdes(Serdes.String(), Serdes.String());
-        StreamsApp app = new StreamsApp(builder.build(), config, place.logClient(splashdam, bootstrap, Map.of()));
+    private KafkaStreams start(Place place) {
+        StreamsConfig config = new StreamsConfig(settings)
+                .with("state.dir", temp)
+                .with("exchange", place.exchange().name())
+                .with("default.key.serde", Serdes.String())
+                .with("default.value.serde", Serdes.String());
+        KafkaStreams app = new KafkaStreams(builder.build(), config, place.logClient(splashdam, bootstrap, Map.of()));
         app.start();
         return app;
     }
 
     private void run(Place place) throws InterruptedException {
-        try (StreamsApp app = start(place)) {
+        try (KafkaStreams app = start(place)) {
             assertThat(app.awaitCaughtUp(TIMEOUT))
                     .as("caught up: %s", app.failure())
                     .isTrue();

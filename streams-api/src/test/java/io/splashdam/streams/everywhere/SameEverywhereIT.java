@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.process.KafkaProcess;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -117,14 +117,14 @@ class SameEverywhereIT {
             String name, int records, LogClient logClient, String bootstrap, long maxCacheBytes, Exchange exchange)
             throws Exception {
         List.of("left", "right", "out").forEach(topic -> logClient.createTopicIfAbsent(topic, PARTITIONS, Map.of()));
-        AppConfig config = AppConfig.of(name)
-                .withStateDir(temp.resolve("state-" + ++runs))
-                .withCommitIntervalMs(20)
-                .withMaxCacheBytes(maxCacheBytes)
-                .withExchange(exchange);
+        StreamsConfig config = StreamsConfig.of(name)
+                .with("state.dir", temp.resolve("state-" + ++runs))
+                .with("commit.interval.ms", 20)
+                .with("statestore.cache.max.bytes", maxCacheBytes)
+                .with("exchange", exchange.name());
         Random random = new Random(SEED);
         Topology topology = Topologies.ALL.get(name).get();
-        try (StreamsApp app = new StreamsApp(topology, config, logClient);
+        try (KafkaStreams app = new KafkaStreams(topology, config, logClient);
                 KafkaProducer<String, String> producer = new KafkaProducer<>(
                         Map.of("bootstrap.servers", bootstrap, "linger.ms", 5),
                         new StringSerializer(),
@@ -151,7 +151,7 @@ class SameEverywhereIT {
     }
 
     /** Checks that the group has committed the end offsets of all its input topics. */
-    private static void awaitProcessed(StreamsApp app, Topology topology, String group, LogClient logClient) {
+    private static void awaitProcessed(KafkaStreams app, Topology topology, String group, LogClient logClient) {
         List<String> topics = new ArrayList<>(topology.sourceTopics());
         topology.repartitions().forEach(each -> topics.add(Exchange.physical(group, each.topic())));
         await().atMost(Duration.ofSeconds(60))

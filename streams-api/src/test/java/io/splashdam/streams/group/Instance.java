@@ -1,7 +1,7 @@
 package io.splashdam.streams.group;
 
 import io.splashdam.broker.process.JavaCommand;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.processor.StateRestoreListener;
 import java.io.BufferedReader;
@@ -127,7 +127,8 @@ final class Instance {
     }
 
     public static void main(String[] args) throws Exception {
-        StreamsApp app = Shared.app(Path.of(args[0]), KafkaCluster.at(args[1], Map.of()), 1, Integer.parseInt(args[2]));
+        KafkaStreams app =
+                Shared.app(Path.of(args[0]), KafkaCluster.at(args[1], Map.of()), 1, Integer.parseInt(args[2]));
         app.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
             public void onRestoreStart(
@@ -136,11 +137,13 @@ final class Instance {
                         "restore " + store + " " + changelog.partition() + " " + from + " " + to + " " + reason);
             }
         });
-        app.setFailureHandler(failure -> {
-            failure.printStackTrace();
-            Runtime.getRuntime().halt(3);
+        app.setStateListener((to, from) -> {
+            if (to == KafkaStreams.State.PENDING_ERROR) {
+                app.failure().printStackTrace();
+                Runtime.getRuntime().halt(3);
+            }
+            System.out.println("state " + to);
         });
-        app.setStateListener((to, from) -> System.out.println("state " + to));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             app.close();
             Runtime.getRuntime().halt(0);

@@ -1,10 +1,9 @@
 package io.splashdam.streams.group;
 
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -60,18 +59,19 @@ final class Shared {
         return builder.build();
     }
 
-    static StreamsApp app(Path stateDir, LogClient logClient, int threads, int standbys) {
-        AppConfig config = AppConfig.of(APPLICATION)
-                .withStateDir(stateDir)
-                .withDefaultSerdes(Serdes.String(), Serdes.Long())
-                .withExchange(Exchange.TOPIC)
-                .withCommitIntervalMs(50)
-                .withStateFlushIntervalMs(200)
-                .withPurgeIntervalMs(1000)
-                .withThreads(threads)
-                .withStandbyReplicas(standbys)
-                .withMaxCacheBytes(0);
-        return new StreamsApp(topology(), config, logClient);
+    static KafkaStreams app(Path stateDir, LogClient logClient, int threads, int standbys) {
+        StreamsConfig config = StreamsConfig.of(APPLICATION)
+                .with("state.dir", stateDir)
+                .with("default.key.serde", Serdes.String())
+                .with("default.value.serde", Serdes.Long())
+                .with("exchange", "topic")
+                .with("commit.interval.ms", 50)
+                .with("state.flush.interval.ms", 200)
+                .with("repartition.purge.interval.ms", 1000)
+                .with("num.stream.threads", threads)
+                .with("num.standby.replicas", standbys)
+                .with("statestore.cache.max.bytes", 0);
+        return new KafkaStreams(topology(), config, logClient);
     }
 
     static void createTopics(LogClient logClient) {

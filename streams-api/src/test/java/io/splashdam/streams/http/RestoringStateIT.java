@@ -3,10 +3,10 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -45,8 +45,8 @@ class RestoringStateIT {
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
-            AppConfig config = AppConfig.of("restoring").withStateDir(temp.resolve("state"));
-            try (StreamsApp app = new StreamsApp(builder.build(), config, Embedded.on(splashdam));
+            StreamsConfig config = StreamsConfig.of("restoring").with("state.dir", temp.resolve("state"));
+            try (KafkaStreams app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam));
                     StateServer server = StateServer.start(app, "0")) {
                 app.setGlobalStateRestoreListener(new StateRestoreListener() {
                     @Override

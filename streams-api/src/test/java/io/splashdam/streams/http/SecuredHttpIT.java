@@ -8,9 +8,9 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.server.tls.CertificateAuthority;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.Exchange;
@@ -143,11 +143,12 @@ class SecuredHttpIT {
         splashdam.client().append("words", 0, batch.build());
         var builder = new StreamsBuilder();
         builder.stream("words").groupBy((key, word) -> word).count(Materialized.as("counts"));
-        var config = AppConfig.of(id)
-                .withStateDir(state)
-                .withExchange(exchange)
-                .withDefaultSerdes(Serdes.String(), Serdes.String());
-        try (var app = new StreamsApp(builder.build(), config, remote);
+        var config = StreamsConfig.of(id)
+                .with("state.dir", state)
+                .with("exchange", exchange.name())
+                .with("default.key.serde", Serdes.String())
+                .with("default.value.serde", Serdes.String());
+        try (var app = new KafkaStreams(builder.build(), config, remote);
                 var server = StateServer.start(app, "0")) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
@@ -172,10 +173,10 @@ class SecuredHttpIT {
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private static StreamsApp app(LogClient log) {
+    private static KafkaStreams app(LogClient log) {
         var builder = new StreamsBuilder();
         builder.stream("in").to("out");
-        return new StreamsApp(builder.build(), AppConfig.of("app"), log);
+        return new KafkaStreams(builder.build(), StreamsConfig.of("app"), log);
     }
 
     private static SSLContext trusting(CertificateAuthority authority) throws Exception {

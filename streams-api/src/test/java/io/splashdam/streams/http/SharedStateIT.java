@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
@@ -42,9 +42,9 @@ class SharedStateIT {
             splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
             write(splashdam);
             String bootstrap = splashdam.listen(0);
-            try (StreamsApp one = app("one", bootstrap);
+            try (KafkaStreams one = app("one", bootstrap);
                     StateServer ofOne = StateServer.start(one, "0");
-                    StreamsApp two = app("two", bootstrap);
+                    KafkaStreams two = app("two", bootstrap);
                     StateServer ofTwo = StateServer.start(two, "0")) {
                 one.start();
                 two.start();
@@ -74,12 +74,12 @@ class SharedStateIT {
         }
     }
 
-    private StreamsApp app(String name, String bootstrap) {
+    private KafkaStreams app(String name, String bootstrap) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"));
-        AppConfig config =
-                AppConfig.of("shared").withStateDir(temp.resolve(name)).withCommitIntervalMs(20);
-        return new StreamsApp(builder.build(), config, KafkaCluster.at(bootstrap, Map.of()));
+        StreamsConfig config =
+                StreamsConfig.of("shared").with("state.dir", temp.resolve(name)).with("commit.interval.ms", 20);
+        return new KafkaStreams(builder.build(), config, KafkaCluster.at(bootstrap, Map.of()));
     }
 
     private int redirects(StateServer asked) throws Exception {

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.kstream.Consumed;
@@ -41,7 +41,7 @@ class StateServerIT {
     static Path temp;
 
     private static Splashdam splashdam;
-    private static StreamsApp app;
+    private static KafkaStreams app;
     private static StateServer server;
 
     @BeforeAll
@@ -68,8 +68,10 @@ class StateServerIT {
         builder.stream("readings", Consumed.with(Serdes.String(), Serdes.String()))
                 .groupBy((key, value) -> Long.parseLong(value) % 7, Grouped.with(Serdes.Long(), Serdes.String()))
                 .count(Materialized.as("by-number"));
-        app = new StreamsApp(
-                builder.build(), AppConfig.of("sensors").withStateDir(temp.resolve("state")), Embedded.on(splashdam));
+        app = new KafkaStreams(
+                builder.build(),
+                StreamsConfig.of("sensors").with("state.dir", temp.resolve("state")),
+                Embedded.on(splashdam));
         server = StateServer.start(app, "127.0.0.1:0");
         assertThat(get("/stores/counts", 503).path("error").asText()).contains("only while it is running");
         app.start();

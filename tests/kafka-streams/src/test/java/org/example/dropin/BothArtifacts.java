@@ -1,8 +1,6 @@
 package org.example.dropin;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import java.util.Map;
@@ -34,8 +32,8 @@ public final class BothArtifacts {
                 writer.write("key", "value", 1);
             }
             String bootstrap = splashdam.listen(0);
-            try (StreamsApp embedded = new StreamsApp(
-                            ours.build(), AppConfig.parse(settings("embedded", bootstrap)), Embedded.on(splashdam));
+            try (var embedded = new io.splashdam.streams.KafkaStreams(
+                            ours.build(), settings("embedded", bootstrap), Embedded.on(splashdam));
                     KafkaStreams relocated = new KafkaStreams(theirs.build(), settings("relocated", bootstrap))) {
                 embedded.start();
                 relocated.start();

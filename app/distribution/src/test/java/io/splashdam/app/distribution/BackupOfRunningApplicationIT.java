@@ -3,9 +3,9 @@ package io.splashdam.app.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -51,7 +51,7 @@ class BackupOfRunningApplicationIT {
             splashdam.client().createTopic(BALANCES, 4, Map.of());
             var writer = new Thread(() -> write(splashdam, isWriting));
             writer.start();
-            try (StreamsApp app = start(splashdam, "state")) {
+            try (KafkaStreams app = start(splashdam, "state")) {
                 assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
                 killAt(data.resolve("splashdam-snapshot/lock"), target);
                 killAt(data.resolve("splashdam-snapshot/snapshot"), target);
@@ -72,7 +72,7 @@ class BackupOfRunningApplicationIT {
                 .isZero();
 
         try (Splashdam splashdam = Splashdam.open(restored);
-                StreamsApp app = start(splashdam, "new-state")) {
+                KafkaStreams app = start(splashdam, "new-state")) {
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
 
             var paid = new HashMap<String, Long>();
@@ -94,9 +94,9 @@ class BackupOfRunningApplicationIT {
         }
     }
 
-    private StreamsApp start(Splashdam splashdam, String state) {
-        AppConfig config = AppConfig.of("balances").withStateDir(directory.resolve(state));
-        StreamsApp app = new StreamsApp(topology(), config, Embedded.on(splashdam));
+    private KafkaStreams start(Splashdam splashdam, String state) {
+        StreamsConfig config = StreamsConfig.of("balances").with("state.dir", directory.resolve(state));
+        KafkaStreams app = new KafkaStreams(topology(), config, Embedded.on(splashdam));
         app.start();
         return app;
     }

@@ -1,8 +1,8 @@
 package io.splashdam.app.distribution;
 
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.Serdes;
 /** A user's application, which the installed {@code splashdam run} starts. */
 public final class LineLengths implements Application {
     @Override
-    public Topology topology(AppConfig config) {
+    public Topology topology(StreamsConfig config) {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String()))
                 .mapValues(String::length)

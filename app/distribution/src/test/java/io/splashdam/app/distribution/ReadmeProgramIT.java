@@ -64,7 +64,7 @@ class ReadmeProgramIT {
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
                 var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new LongDeserializer())) {
             producer.send(new ProducerRecord<>("lines", "to be or not to be")).get();
-            consumer.assign(List.of(new TopicPartition("counts", 0), new TopicPartition("counts", 1)));
+            consumer.assign(List.of(new TopicPartition("counts", 0)));
             var counts = new HashMap<String, Long>();
             while (!counts.equals(Map.of("to", 2L, "be", 2L, "or", 1L, "not", 1L))) {
                 consumer.poll(Duration.ofMillis(100)).forEach(count -> counts.put(count.key(), count.value()));

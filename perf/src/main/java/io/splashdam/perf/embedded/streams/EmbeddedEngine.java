@@ -6,9 +6,9 @@ import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.perf.topology.TopologyHost;
 import io.splashdam.perf.workload.Job;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +67,7 @@ public final class EmbeddedEngine implements AutoCloseable {
 
     private final class Host implements TopologyHost {
         private final Map<String, String> settings;
-        private @Nullable StreamsApp app;
+        private @Nullable KafkaStreams app;
         private volatile OptionalLong runningSinceNs = OptionalLong.empty();
 
         Host(Map<String, String> settings) {
@@ -80,7 +80,8 @@ public final class EmbeddedEngine implements AutoCloseable {
             settings.put("application.id", applicationId);
             runningSinceNs = OptionalLong.empty();
             try {
-                app = new StreamsApp(job.topology(inputs, output), AppConfig.parse(settings), Embedded.on(splashdam));
+                app = new KafkaStreams(
+                        job.topology(inputs, output), new StreamsConfig(settings), Embedded.on(splashdam));
             } catch (IllegalArgumentException e) {
                 throw new LoadFailure(String.valueOf(e.getMessage()), e);
             }

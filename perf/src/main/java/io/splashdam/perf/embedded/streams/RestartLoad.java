@@ -2,7 +2,7 @@ package io.splashdam.perf.embedded.streams;
 
 import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -100,7 +100,7 @@ public final class RestartLoad {
     private long commitMs() {
         Map<String, String> settings = new HashMap<>(applicationSettings);
         settings.put("application.id", "any");
-        return AppConfig.parse(settings).commitIntervalMs();
+        return new StreamsConfig(settings).getLong("commit.interval.ms");
     }
 
     private Child start(Path own, String how) throws IOException {

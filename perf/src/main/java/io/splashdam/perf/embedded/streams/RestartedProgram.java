@@ -7,9 +7,9 @@ import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.LastCounts;
 import io.splashdam.perf.workload.Workload;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -42,19 +42,23 @@ final class RestartedProgram {
     private static final long POLL_MS = 5;
 
     private final LocalClient client;
-    private final StreamsApp app;
+    private final KafkaStreams app;
     private final LastCounts counts = new LastCounts();
 
-    private RestartedProgram(Splashdam splashdam, AppConfig config) {
+    private RestartedProgram(Splashdam splashdam, StreamsConfig config) {
         this.client = splashdam.client();
-        this.app = new StreamsApp(Workload.COUNT.topology(List.of(INPUT), OUTPUT), config, Embedded.on(splashdam));
+        this.app = new KafkaStreams(Workload.COUNT.topology(List.of(INPUT), OUTPUT), config, Embedded.on(splashdam));
         app.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
             public void onRestoreStart(TopicPartition changelog, String store, long from, long to, String reason) {
                 System.out.println("replay " + (to - from) + " " + reason);
             }
         });
-        app.setFailureHandler(failure -> Runtime.getRuntime().halt(1));
+        app.setStateListener((to, from) -> {
+            if (to == KafkaStreams.State.PENDING_ERROR) {
+                Runtime.getRuntime().halt(1);
+            }
+        });
     }
 
     /** Runs the program with the arguments described above. */
@@ -67,7 +71,7 @@ final class RestartedProgram {
         splashdam.client().createTopicIfAbsent(INPUT, PARTITIONS, Map.of());
         splashdam.client().createTopicIfAbsent(OUTPUT, PARTITIONS, Map.of());
         print("open");
-        var program = new RestartedProgram(splashdam, AppConfig.parse(settings));
+        var program = new RestartedProgram(splashdam, new StreamsConfig(settings));
         long keys = Long.parseLong(args[2]);
         if (args[1].equals("first")) {
             program.countKeys(keys);

@@ -9,9 +9,9 @@ import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.measure.Meter;
 import io.splashdam.perf.measure.Pace;
 import io.splashdam.perf.measure.ProcessFigures;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
@@ -41,7 +41,7 @@ public final class SteppedApplication implements AutoCloseable {
 
     private final ScaledTopology topology;
     private final Splashdam splashdam;
-    private final StreamsApp app;
+    private final KafkaStreams app;
     private final List<LocalReader> readers = new ArrayList<>();
     private final BatchView batch = new BatchView();
     private final RecordCursor cursor = new RecordCursor();
@@ -65,7 +65,7 @@ public final class SteppedApplication implements AutoCloseable {
         Map<String, String> settings = new HashMap<>(application);
         settings.put("application.id", "scale");
         settings.put("state.dir", directory.resolve("state").toString());
-        this.app = new StreamsApp(builder.build(), AppConfig.parse(settings), Embedded.on(splashdam));
+        this.app = new KafkaStreams(builder.build(), new StreamsConfig(settings), Embedded.on(splashdam));
         app.start();
     }
 
@@ -135,7 +135,7 @@ public final class SteppedApplication implements AutoCloseable {
                 }
             }
             boolean isIdle = System.nanoTime() - readNs > TimeUnit.SECONDS.toNanos(IDLE_TIMEOUT_S);
-            if (accounted > inputs || isIdle || app.state().hasEnded()) {
+            if (accounted > inputs || isIdle || app.state().hasCompletedShutdown()) {
                 throw new LoadFailure(
                         "the output accounts for " + accounted + " of " + inputs + " inputs", app.failure());
             }

@@ -7,7 +7,7 @@ import io.splashdam.perf.topology.TopologyDriver;
 import io.splashdam.perf.topology.TopologyHost;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.perf.workload.WorkloadJob;
-import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.StreamsConfig;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class StreamsLoad implements AutoCloseable {
         this.durability = brokerSettings.getOrDefault("durability", "fsync");
         Map<String, String> settings = new HashMap<>(applicationSettings);
         settings.put("application.id", "perf");
-        this.commitMs = AppConfig.parse(settings).commitIntervalMs();
+        this.commitMs = new StreamsConfig(settings).getLong("commit.interval.ms");
         this.engine = new EmbeddedEngine(directory, brokerSettings);
         this.host = engine.newHost(applicationSettings);
         // A process that was killed has left its topics behind.

@@ -6,12 +6,11 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.engine.runtime.FollowedStores;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.StateDirectory;
 import io.splashdam.streams.engine.runtime.StoreOpener;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class AppStores implements StoreOpener {
     private static final Logger log = LoggerFactory.getLogger(AppStores.class);
 
-    private final AppConfig config;
+    private final AppSettings config;
     private final StateDirectory directory;
     private final TaskDatabases databases;
     private final StateRestoreListener restoreListener;
@@ -40,7 +39,7 @@ final class AppStores implements StoreOpener {
 
     /** @param globals returns null if the topology has no global stores */
     AppStores(
-            AppConfig config,
+            AppSettings config,
             StateDirectory directory,
             TaskDatabases databases,
             StateRestoreListener restoreListener,
@@ -66,7 +65,7 @@ final class AppStores implements StoreOpener {
 
     @Override
     public boolean isInMemoryByDefault() {
-        return config.store() == StoreKind.IN_MEMORY;
+        return config.hasStoresInMemory();
     }
 
     @Override

@@ -3,11 +3,9 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
-import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LagInfo;
-import io.splashdam.streams.StoreKind;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.TaskMetadata;
 import io.splashdam.streams.ThreadMetadata;
 import io.splashdam.streams.engine.runtime.ElectedTasks;
@@ -61,20 +59,15 @@ import org.slf4j.LoggerFactory;
  * {@link #prepare}.
  */
 public final class AppThreads {
-    private static final Logger log = LoggerFactory.getLogger(AppThreads.class);
-
     // Replaced by prepare(), which resolves the source topics.
     private volatile ProcessorTopology topology;
-    private final AppConfig config;
+    private final AppSettings config;
     private final InstanceContext context;
     private final LogClient logClient;
     private final StreamThread.Listener listener;
     private final StateRestoreListener restoreListener;
     private final String server;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
-    // One element for each thread, in the same order.
-    private final List<ThreadShare> shares = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean isCacheLimitLogged = new AtomicBoolean();
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable GroupLayout layout;
     private volatile @Nullable Members members;
@@ -89,18 +82,16 @@ public final class AppThreads {
     private volatile @Nullable GlobalStreamThread globalStreamThread;
 
     /** @param server the address at which the stores of this instance can be queried; empty if there is none */
-    public AppThreads(
+    AppThreads(
             ProcessorTopology topology,
-            AppConfig config,
             InstanceContext context,
-            LogClient logClient,
             StreamThread.Listener listener,
             StateRestoreListener restoreListener,
             String server) {
         this.topology = topology;
-        this.config = config;
         this.context = context;
-        this.logClient = logClient;
+        this.config = context.settings();
+        this.logClient = context.logClient();
         this.listener = listener;
         this.restoreListener = restoreListener;
         this.server = server;
@@ -111,7 +102,7 @@ public final class AppThreads {
      *
      * @throws io.splashdam.streams.engine.runtime.StartFailure if another instance uses the directory
      */
-    public void open(@Nullable StandbyUpdateListener standbyListener) {
+    void open(@Nullable StandbyUpdateListener standbyListener) {
         this.standbyListener = standbyListener;
         StartChecks.expectNoConnectors(topology);
         // As in Kafka Streams, the members of a group may share state.dir if they keep nothing on disk.
@@ -121,8 +112,8 @@ public final class AppThreads {
                         .flatMap(part -> part.stores().stream())
                         .allMatch(store -> store.type() == StoreType.BuiltIn.IN_MEMORY);
         directory = isShareable
-                ? StateDirectory.openFirstUnused(config.stateDir(), config.applicationId())
-                : StateDirectory.open(config.stateDir(), config.applicationId());
+                ? StateDirectory.openFirstUnused(config.stateDirectory(logClient), config.applicationId())
+                : StateDirectory.open(config.stateDirectory(logClient), config.applicationId());
     }
 
     /**
@@ -131,73 +122,73 @@ public final class AppThreads {
      *
      * @throws io.splashdam.streams.engine.runtime.StartFailure if a topic is missing
      */
-    public void prepare() {
+    void prepare() {
         // A topology that has only global stores needs neither a group nor stream threads.
         boolean isInGroup = exchange() == Exchange.TOPIC
                 && logClient.hasGroups()
                 && !topology.subTopologies().isEmpty();
+        resolveTopics(isInGroup);
+        StateDirectory opened = Objects.requireNonNull(directory);
+        AppStores openStores = openStores(opened);
+        if (!topology.globals().isEmpty()) {
+            globalStreamThread = globalThread(openStores);
+        }
+        checkExchange(opened);
+        TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
+        topicWatch = watch;
+        if (isInGroup) {
+            Members sharing = new Members(watch, context, opened, openStores, server);
+            members = sharing;
+            usePlan(watch.plan());
+            for (int number = 1; number <= config.threads(); number++) {
+                threads.add(sharing.thread(number, listener));
+            }
+        } else {
+            election = logClient.election(config.applicationId());
+            threads.addAll(new StandaloneThreads(watch, context, openStores, election).create(listener));
+            usePlan(watch.plan());
+        }
+        context.checkCacheSize(threads.size());
+    }
+
+    /** Finds the topics of patterns, and checks that the topology can run on the topics. */
+    private void resolveTopics(boolean isInGroup) {
+        if (config.isOn("create.missing.topics")) {
+            StartChecks.createMissingTopics(topology, config, logClient);
+        }
         topology = isInGroup
                 ? FoundSources.soFar(topology, config, logClient::topics)
-                : FoundSources.of(
-                        topology, config.applicationId(), config.defaultTimestampExtractor(), logClient::topics);
+                : FoundSources.of(topology, config.applicationId(), config.timestampExtractor(), logClient::topics);
         Map<String, Integer> partitionCounts = new HashMap<>();
-        TaskPlan ready = TaskPlan.of(
-                topology, topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount), exchange());
+        // Planning reports missing sources and partitions that do not match.
+        TaskPlan.of(topology, topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount), exchange());
         StartChecks.run(topology, config, logClient);
-        StateDirectory opened = Objects.requireNonNull(directory);
-        AppStores openStores = new AppStores(
+    }
+
+    private AppStores openStores(StateDirectory opened) {
+        AppStores open = new AppStores(
                 config,
                 opened,
                 new TaskDatabases(topology, config, opened, logClient),
                 restoreListener,
                 new StandbyReports(standbyListener),
                 this::globals);
-        stores = openStores;
+        stores = open;
         opened.deleteStoresOfOtherLog(logClient.logId());
-        if (!topology.globals().isEmpty()) {
-            globalStreamThread = globalThread(openStores);
-        }
+        return open;
+    }
+
+    private void checkExchange(StateDirectory opened) {
         if (!topology.repartitions().isEmpty()) {
             opened.checkExchange(exchange());
         }
         if (exchange() == Exchange.LOCAL) {
             new RepartitionTopics(topology, config.applicationId(), logClient, config.topicSettings()).expectNone();
         }
-        TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
-        topicWatch = watch;
-        if (isInGroup) {
-            prepareMembers(watch, opened, openStores);
-            return;
-        }
-        layout = new GroupLayout(
-                topology, ready, config.applicationId(), topic -> partitionCounts.getOrDefault(topic, 0));
-        election = logClient.election(config.applicationId());
-        boolean hasLocalExchange =
-                exchange() == Exchange.LOCAL && !topology.repartitions().isEmpty();
-        shares.addAll(ThreadShare.distribute(ready, config.threads(), !hasLocalExchange && !logClient.hasGroups()));
-        for (ThreadShare share : shares) {
-            threads.add(thread(threads.size() + 1, watch, share, openStores));
-        }
-        usePlan(watch.plan());
     }
 
-    private void prepareMembers(TopicWatch watch, StateDirectory opened, AppStores openStores) {
-        MemberSettings settings = MemberSettingsParser.parse(config, topology);
-        Members sharing = new Members(
-                watch,
-                settings,
-                config,
-                context,
-                engineConfig("0", config.threads()),
-                logClient,
-                opened,
-                openStores,
-                server);
-        members = sharing;
-        usePlan(watch.plan());
-        for (int number = 1; number <= config.threads(); number++) {
-            threads.add(sharing.thread(number, listener));
-        }
+    private Exchange exchange() {
+        return context.exchange();
     }
 
     private void usePlan(TopicWatch.Plan plan) {
@@ -230,83 +221,8 @@ public final class AppThreads {
         return globals;
     }
 
-    public Exchange exchange() {
-        Exchange chosen = config.exchange();
-        return chosen == null ? logClient.defaultExchange() : chosen;
-    }
-
-    private StreamThread thread(int number, TopicWatch watch, ThreadShare share, AppStores openStores) {
-        return new StreamThread(
-                context.ids().streamThread(number),
-                () -> threadTasks(number, watch, share, openStores),
-                config.commitIntervalMs(),
-                config.idleCommitIntervalMs(logClient),
-                context.clock(),
-                context.metrics(),
-                listener);
-    }
-
-    private ThreadTasks threadTasks(int number, TopicWatch watch, ThreadShare share, AppStores openStores) {
-        TopicWatch.Plan plan = watch.plan();
-        EngineConfig engineConfig = engineConfig(share.taskGroup(), shares.size());
-        StandaloneTasks tasks = new StandaloneTasks(
-                new Engine(plan.topology(), plan.tasks(), engineConfig, logClient, openStores),
-                logClient.source(config.guarantee()),
-                share.groupIn(plan.tasks()),
-                share::has,
-                ThreadShare.workers(shares, share, config.threads()),
-                () -> watch.isOutdated(plan));
-        if (election == null) {
-            return tasks;
-        }
-        // Standby tasks read no input, so the layout needs no partitions.
-        GroupLayout layout = new GroupLayout(plan.topology(), plan.tasks(), config.applicationId(), topic -> 0);
-        StateUpdater stateUpdater = new StateUpdater(
-                config.applicationId() + "-restore-" + number,
-                plan.topology(),
-                plan.tasks(),
-                engineConfig,
-                logClient,
-                openStores,
-                layout,
-                config.stateFlushIntervalMs(),
-                InstantSource.system());
-        // A takeover opens the stores again, which only those on a disk survive.
-        return new ElectedTasks(
-                tasks,
-                election,
-                stateUpdater,
-                config.store() == StoreKind.IN_MEMORY ? Set.of() : share.tasksAmong(layout.stateful()));
-    }
-
-    private EngineConfig engineConfig(String taskGroup, int threadCount) {
-        // A commit contains the buffered output and the flushed cache entries. Each entry is written at most twice, to
-        // the changelog and to the output.
-        long maxShareBytes = logClient.maxTransactionBytes() / 4;
-        if (config.maxCacheBytes() / threadCount > maxShareBytes && !isCacheLimitLogged.getAndSet(true)) {
-            log.warn(
-                    "{}: of statestore.cache.max.bytes={}, a thread can use only {} bytes, because its changes must fit"
-                            + " into one transaction. Set the broker's uncommitted.max.bytes to four times the cache of a thread",
-                    config.applicationId(),
-                    config.maxCacheBytes(),
-                    maxShareBytes);
-        }
-        return new EngineConfig(
-                config.applicationId(),
-                taskGroup,
-                config.guarantee(),
-                exchange(),
-                config.purgeIntervalMs(),
-                config.serdes(),
-                config.handlers(),
-                context.metrics(),
-                config.offsetReset(),
-                Math.min(maxShareBytes, config.maxCacheBytes() / threadCount),
-                Math.min(maxShareBytes, config.maxCommitBytes()));
-    }
-
-    /** Implements {@link StreamsApp#endInput}. Must be called by only one thread. */
-    public boolean endInput(EndOfInput.CatchUp catchUp, Duration timeout) throws InterruptedException {
+    /** Implements {@link KafkaStreams#endInput}. Must be called by only one thread. */
+    boolean endInput(CatchUp catchUp, Duration timeout) throws InterruptedException {
         if (endOfInput == null) {
             endOfInput = new EndOfInput(planned());
         }
@@ -315,7 +231,7 @@ public final class AppThreads {
 
     /** Creates another thread without starting it. Returns null if the threads are not members of a group. */
     @Nullable
-    public StreamThread add() {
+    StreamThread add() {
         Members sharing = members;
         if (sharing == null) {
             return null;
@@ -334,7 +250,7 @@ public final class AppThreads {
     }
 
     /** Removes a thread that has ended. */
-    public void remove(StreamThread ended) {
+    void remove(StreamThread ended) {
         threads.remove(ended);
     }
 
@@ -357,57 +273,24 @@ public final class AppThreads {
                 sharing != null ? sharing.hosts() : List.of(new HostTasks(server, known.tasks(), Set.of())));
     }
 
-    /** Implements {@link KafkaStreams#metadataForLocalThreads}. Thread-safe. */
-    public Set<ThreadMetadata> threadMetadata() {
-        if (taskPlan == null) {
-            return Set.of();
-        }
-        GroupLayout known = instances().layout();
-        Set<TaskId> followed = followed();
-        Set<ThreadMetadata> all = new HashSet<>();
-        for (StreamThread thread : threads) {
-            if (thread.hasEnded()) {
-                continue;
-            }
-            all.add(new ThreadDescription(
-                    thread.name(),
-                    thread.state().name(),
-                    context.ids(),
-                    tasks(thread.taskIds(), known, thread.inputOffsets(), thread.idlingSinceMs()),
-                    all.isEmpty() ? tasks(followed, known, new InputOffsets(), Map.of()) : Set.of()));
-        }
-        return all;
+    /** Returns the reports on the threads. Thread-safe. */
+    public ThreadReports reports() {
+        return new ThreadReports(this);
     }
 
-    /** Returns the tasks that have open stores but do not run: standby tasks and tasks that are being restored. */
-    private Set<TaskId> followed() {
-        Set<TaskId> tasks = new HashSet<>();
-        AppStores open = stores;
-        if (open != null) {
-            open.positions().all().keySet().forEach(part -> tasks.add(part.task()));
-        }
-        threads.forEach(thread -> tasks.removeAll(thread.taskIds()));
-        return tasks;
+    InstanceContext context() {
+        return context;
     }
 
-    private static Set<TaskMetadata> tasks(
-            Set<TaskId> ids, GroupLayout layout, InputOffsets inputs, Map<TaskId, Long> idlingSinceMs) {
-        Set<TaskMetadata> tasks = new HashSet<>();
-        for (TaskId id : ids) {
-            var offsets = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
-            var ends = new HashMap<org.apache.kafka.common.TopicPartition, Long>();
-            for (TopicPartition input : layout.inputs(id)) {
-                offsets.put(KafkaPartitions.of(input), inputs.committed(input));
-                ends.put(KafkaPartitions.of(input), inputs.lastRead(input));
-            }
-            tasks.add(new TaskDescription(
-                    id,
-                    Set.copyOf(ends.keySet()),
-                    Map.copyOf(offsets),
-                    Map.copyOf(ends),
-                    Optional.ofNullable(idlingSinceMs.get(id))));
-        }
-        return tasks;
+    /** Returns the open stores, or null before {@link #prepare}. Thread-safe. */
+    @Nullable
+    AppStores stores() {
+        return stores;
+    }
+
+    /** Returns true if the tasks are known. Thread-safe. */
+    boolean isPlanned() {
+        return taskPlan != null;
     }
 
     private TaskPlan planned() {
@@ -417,21 +300,6 @@ public final class AppThreads {
                     "The application has not reached its cluster yet; its stores can be queried once it runs");
         }
         return ready;
-    }
-
-    /** Implements {@link KafkaStreams#allLocalStorePartitionLags}. Thread-safe. */
-    public Map<String, Map<Integer, LagInfo>> lags() {
-        Map<String, Map<Integer, LagInfo>> lags = new TreeMap<>();
-        AppStores open = stores;
-        if (open != null) {
-            open.positions().all().forEach((part, position) -> {
-                long end = logClient.endOffset(position.changelog());
-                boolean isRunning = threads.stream().anyMatch(thread -> thread.runs(part.task()));
-                lags.computeIfAbsent(part.store(), any -> new TreeMap<>())
-                        .put(part.task().partition(), new LagInfo(isRunning ? end : position.offset(), end));
-            });
-        }
-        return lags;
     }
 
     /** Returns the stores of standby tasks and of tasks that are being restored. Thread-safe. */
@@ -453,12 +321,12 @@ public final class AppThreads {
     }
 
     /** Returns the topology that the application runs. Thread-safe. */
-    public ProcessorTopology topology() {
+    ProcessorTopology topology() {
         return topology;
     }
 
     /** Looks for new partitions and topics now, and returns the topology that reads them. Thread-safe. */
-    public ProcessorTopology checkTopics() {
+    ProcessorTopology checkTopics() {
         TopicWatch watch = topicWatch;
         if (watch != null) {
             watch.check();
@@ -467,11 +335,11 @@ public final class AppThreads {
     }
 
     /** Returns the number of stream threads, including the global thread. */
-    public int count() {
+    int count() {
         return threads.size() + (globalStreamThread == null ? 0 : 1);
     }
 
-    public void start(boolean isPaused) {
+    void start(boolean isPaused) {
         if (globalStreamThread != null) {
             globalStreamThread.start();
         }
@@ -483,29 +351,29 @@ public final class AppThreads {
     }
 
     /** Forgets the threads of an application that ends before they have been started. */
-    public void discardThreads() {
+    void discardThreads() {
         threads.clear();
         globalStreamThread = null;
     }
 
     /** Waits until the global stores are restored, or their thread has ended. Thread-safe. */
-    public void awaitGlobalStores() {
+    void awaitGlobalStores() {
         GlobalStores all = globals;
         if (all != null && globalStreamThread != null) {
             all.awaitFilled();
         }
     }
 
-    public void pause(boolean isPaused) {
+    void pause(boolean isPaused) {
         threads.forEach(thread -> thread.pause(isPaused));
     }
 
     /** Starts to flush the stores periodically. Only the first call has an effect. */
-    public void startFlushes() {
+    void startFlushes() {
         if (storeFlushes != null) {
             return;
         }
-        StoreFlushes flushes = new StoreFlushes(config.applicationId(), threads, config.stateFlushIntervalMs());
+        StoreFlushes flushes = new StoreFlushes(config.applicationId(), threads, config.number("state.flush.interval.ms"));
         GlobalStores all = globals;
         if (all != null) {
             flushes.alsoFlush(all);
@@ -514,7 +382,7 @@ public final class AppThreads {
     }
 
     /** Signals all threads to commit and stop. Thread-safe. */
-    public void close() {
+    void close() {
         threads.forEach(StreamThread::close);
         GlobalStreamThread global = globalStreamThread;
         if (global != null) {
@@ -523,7 +391,7 @@ public final class AppThreads {
     }
 
     /** Waits for all threads to end, and returns false if the deadline passes first. Thread-safe. */
-    public boolean awaitEnd(long deadlineNs) throws InterruptedException {
+    boolean awaitEnd(long deadlineNs) throws InterruptedException {
         for (StreamThread thread : threads) {
             if (!thread.awaitEnd(leftMs(deadlineNs))) {
                 return false;
@@ -538,7 +406,7 @@ public final class AppThreads {
     }
 
     /** Releases the shared resources. Must be called only when no thread is running. */
-    public void releaseResources() {
+    void releaseResources() {
         if (topicWatch != null) {
             topicWatch.close();
         }
@@ -557,23 +425,12 @@ public final class AppThreads {
         }
     }
 
-    /** Implements {@link StreamsApp#droppedRecords}. Thread-safe. */
-    public Map<String, Long> droppedRecords() {
-        Map<String, Long> dropped = new TreeMap<>();
-        for (StreamThread thread : threads) {
-            if (!thread.hasEnded()) {
-                thread.droppedCounts().forEach((task, count) -> dropped.put(task.toString(), count));
-            }
-        }
-        return dropped;
-    }
-
     /**
      * Returns the object that runs queries on a store.
      *
      * @throws IllegalArgumentException if there is no such store
      */
-    public StoreOwner owner(String name) {
+    StoreOwner owner(String name) {
         TaskPlan ready = planned();
         GlobalStores all = globals;
         SharedStore shared = all == null ? null : all.store(name);

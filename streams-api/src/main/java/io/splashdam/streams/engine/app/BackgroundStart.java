@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe. The lock ensures that the thread is interrupted only while it prepares.
  */
-public final class BackgroundStart {
+final class BackgroundStart {
     private static final Logger log = LoggerFactory.getLogger(BackgroundStart.class);
     private static final long RETRY_DELAY_NS = 500_000_000;
 
@@ -35,7 +35,7 @@ public final class BackgroundStart {
      * @param prepare is repeated until it succeeds, or the listener decides against another attempt
      * @param onDone called once by the thread, with the failure, or with null after a success or a cancellation
      */
-    public BackgroundStart(
+    BackgroundStart(
             String name, Runnable prepare, StreamThread.Listener listener, Consumer<@Nullable Throwable> onDone) {
         this.prepare = prepare;
         this.listener = listener;
@@ -46,7 +46,7 @@ public final class BackgroundStart {
     }
 
     /** Starts the thread. */
-    public void start() {
+    void start() {
         thread.start();
     }
 
@@ -98,13 +98,14 @@ public final class BackgroundStart {
     }
 
     /** Waits until the first attempt that has reached the cluster is over. Returns its failure, or null. */
-    public @Nullable Throwable awaitFirstAnswer() throws InterruptedException {
+    @Nullable
+    Throwable awaitFirstAnswer() throws InterruptedException {
         answered.await();
         return firstFailure;
     }
 
     /** Ends the attempts. A request to the cluster is interrupted. */
-    public synchronized void cancel() {
+    synchronized void cancel() {
         isCancelled = true;
         if (isPreparing) {
             thread.interrupt();
@@ -113,7 +114,7 @@ public final class BackgroundStart {
     }
 
     /** Returns true if the thread has ended before the deadline of {@link System#nanoTime}. */
-    public boolean awaitEnd(long deadlineNs) throws InterruptedException {
+    boolean awaitEnd(long deadlineNs) throws InterruptedException {
         if (!thread.equals(Thread.currentThread())) {
             TimeUnit.NANOSECONDS.timedJoin(thread, deadlineNs - System.nanoTime());
         }

@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the state that {@link KafkaStreams} reports, and notifies the listeners of an application.
+ * Holds the state that {@link KafkaStreams} reports, and notifies its listener.
  *
- * <p>Thread-safe. The lock orders the changes. Listeners are called without a lock, so that they can use the
- * application and delay nobody else.
+ * <p>Thread-safe. The lock orders the changes. The listener is called without a lock, so that it can use the
+ * application and delays nobody else.
  */
-public final class ClientStates {
+final class ClientStates {
     private static final Logger log = LoggerFactory.getLogger(ClientStates.class);
 
     private final Queue<Runnable> undelivered = new ArrayDeque<>();
@@ -24,12 +24,12 @@ public final class ClientStates {
     private boolean isDelivering;
 
     /** Returns the current state. */
-    public State state() {
+    State state() {
         return state;
     }
 
     /** Sets the listener, or none for null. */
-    public void setListener(@Nullable StateListener newListener) {
+    void setListener(@Nullable StateListener newListener) {
         listener = newListener;
     }
 
@@ -37,7 +37,7 @@ public final class ClientStates {
      * Changes the state if the transition is valid. A shutdown ends in the state that belongs to its beginning,
      * whatever has happened since. {@link #deliver} must be called afterwards.
      */
-    public synchronized void moveTo(State next) {
+    synchronized void moveTo(State next) {
         if (next.hasCompletedShutdown()) {
             change(next == State.ERROR ? State.PENDING_ERROR : State.PENDING_SHUTDOWN);
             change(state == State.PENDING_ERROR ? State.ERROR : State.NOT_RUNNING);
@@ -61,13 +61,8 @@ public final class ClientStates {
         }
     }
 
-    /** Adds the call of another listener. {@link #deliver} must be called afterwards. */
-    public synchronized void addNotification(Runnable notification) {
-        undelivered.add(notification);
-    }
-
-    /** Notifies the listeners of the changes in their order, unless another call is doing that. */
-    public void deliver() {
+    /** Notifies the listener of the changes in their order, unless another call is doing that. */
+    void deliver() {
         for (Runnable notification = claim(); notification != null; notification = claim()) {
             try {
                 notification.run();

@@ -26,12 +26,6 @@ final class EndOfInput {
 
     private record NodeRef(int subTopology, String node) {}
 
-    /** Waits until all records that have been forwarded so far have been processed. */
-    @FunctionalInterface
-    public interface CatchUp {
-        boolean await(Duration timeout) throws InterruptedException;
-    }
-
     EndOfInput(TaskPlan taskPlan) {
         for (List<SubTopology> group : taskPlan.groups()) {
             for (SubTopology part : group) {

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -50,9 +50,8 @@ public final class FoundSources {
     }
 
     /** Returns the topology with the topics that match now. A pattern may match none, because the caller looks again. */
-    static ProcessorTopology soFar(ProcessorTopology topology, AppConfig config, Supplier<Set<String>> present) {
-        return of(
-                topology, new FoundSources(config.applicationId(), config.defaultTimestampExtractor(), present, true));
+    static ProcessorTopology soFar(ProcessorTopology topology, AppSettings config, Supplier<Set<String>> present) {
+        return of(topology, new FoundSources(config.applicationId(), config.timestampExtractor(), present, true));
     }
 
     private static ProcessorTopology of(ProcessorTopology topology, FoundSources found) {

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.ChangelogSettings;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.SubTopologyTopics;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
@@ -26,16 +26,16 @@ import java.util.stream.Collectors;
  */
 final class GroupTopics {
     private final ProcessorTopology topology;
-    private final AppConfig config;
+    private final AppSettings config;
     private final long additionalRetentionMs;
 
-    private GroupTopics(ProcessorTopology topology, AppConfig config, long additionalRetentionMs) {
+    private GroupTopics(ProcessorTopology topology, AppSettings config, long additionalRetentionMs) {
         this.topology = topology;
         this.config = config;
         this.additionalRetentionMs = additionalRetentionMs;
     }
 
-    static List<SubTopologyTopics> of(ProcessorTopology topology, AppConfig config, long additionalRetentionMs) {
+    static List<SubTopologyTopics> of(ProcessorTopology topology, AppSettings config, long additionalRetentionMs) {
         return topology.subTopologies().stream()
                 .map(new GroupTopics(topology, config, additionalRetentionMs)::of)
                 .toList();

@@ -1,26 +1,132 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.KafkaClientSupplier;
+import io.splashdam.streams.engine.kafka.KafkaClients;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.kafka.MetricsRegistry;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ClientIds;
+import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.ThreadTasks;
+import io.splashdam.streams.engine.settings.AppSettings;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Holds what the threads of an instance get from the object that starts them.
+ * Holds what all threads of an instance share from its creation on. Thread-safe.
  *
  * @param clock the wall clock of punctuations and commits
+ * @param waitsForCluster true if the instance connects to {@code bootstrap.servers}, which need not respond yet
  */
-public record InstanceContext(ClientIds ids, AppMetrics metrics, InstantSource clock) {
+public record InstanceContext(
+        AppSettings settings,
+        LogClient logClient,
+        KafkaClients clients,
+        ClientIds ids,
+        AppMetrics metrics,
+        InstantSource clock,
+        boolean waitsForCluster) {
+    private static final Logger log = LoggerFactory.getLogger(InstanceContext.class);
 
-    /** @param hasBuiltInMetrics false if only the sensors of the application's own code are recorded */
-    public static InstanceContext of(
-            AppConfig config, String defaultClientId, boolean hasBuiltInMetrics, InstantSource clock) {
-        String given = String.valueOf(config.given().getOrDefault("client.id", ""));
-        String clientId = given.isEmpty() ? defaultClientId : given;
+    /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
+    public static InstanceContext connecting(
+            AppSettings settings, @Nullable KafkaClientSupplier supplier, InstantSource clock) {
+        Artifact.checkClassPath();
+        if (settings.bootstrapServers().isEmpty()) {
+            throw new ConfigException("bootstrap.servers is missing: expected host:port of a broker");
+        }
+        ClientIds ids = ids(settings, settings.applicationId() + "-" + UUID.randomUUID());
+        KafkaClients clients = new KafkaClients(supplier != null ? supplier : settings.clientSupplier(), ids);
+        LogClient cluster =
+                KafkaCluster.at(settings.bootstrapServers(), Map.of(), clients).withSettings(settings.given());
+        return new InstanceContext(settings, cluster, clients, ids, metrics(settings, ids, true), clock, true);
+    }
+
+    /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
+    public static InstanceContext on(LogClient logClient, AppSettings settings) {
+        ClientIds ids = ids(settings, settings.applicationId());
+        boolean hasMetrics = settings.given().containsKey("metrics.recording.level")
+                || settings.given().containsKey("metric.reporters");
         return new InstanceContext(
-                new ClientIds(clientId),
-                new AppMetrics(() -> MetricsRegistry.create(clientId, config.given()), hasBuiltInMetrics),
-                clock);
+                settings,
+                logClient.withSettings(settings.given()),
+                new KafkaClients(),
+                ids,
+                metrics(settings, ids, hasMetrics),
+                InstantSource.system(),
+                false);
+    }
+
+    private static ClientIds ids(AppSettings settings, String byDefault) {
+        String given = settings.text("client.id");
+        return new ClientIds(given.isEmpty() ? byDefault : given);
+    }
+
+    private static AppMetrics metrics(AppSettings settings, ClientIds ids, boolean hasBuiltIn) {
+        return new AppMetrics(() -> MetricsRegistry.create(ids.instance(), settings.given()), hasBuiltIn);
+    }
+
+    String applicationId() {
+        return settings.applicationId();
+    }
+
+    Exchange exchange() {
+        return settings.exchange(logClient);
+    }
+
+    StreamThread thread(int number, Supplier<ThreadTasks> tasks, StreamThread.Listener listener) {
+        return new StreamThread(
+                ids.streamThread(number),
+                tasks,
+                settings.number("commit.interval.ms"),
+                settings.idleCommitIntervalMs(logClient),
+                clock,
+                metrics,
+                listener);
+    }
+
+    /** Returns the settings of one of {@code threadCount} threads that share the cache. */
+    EngineConfig engineConfig(String taskGroup, int threadCount) {
+        return new EngineConfig(
+                applicationId(),
+                taskGroup,
+                settings.guarantee(),
+                exchange(),
+                settings.number("repartition.purge.interval.ms"),
+                settings.serdes(),
+                settings.handlers(),
+                metrics,
+                settings.offsetReset(),
+                Math.min(maxShareBytes(), settings.maxCacheBytes() / threadCount),
+                Math.min(maxShareBytes(), settings.number("commit.max.bytes")));
+    }
+
+    /** Logs a warning if that many threads cannot use the whole cache. */
+    void checkCacheSize(int threadCount) {
+        if (threadCount > 0 && settings.maxCacheBytes() / threadCount > maxShareBytes()) {
+            log.warn(
+                    "{}: of statestore.cache.max.bytes={}, a thread can use only {} bytes, because its changes must fit"
+                            + " into one transaction. Set the broker's uncommitted.max.bytes to four times the cache of a thread",
+                    applicationId(),
+                    settings.maxCacheBytes(),
+                    maxShareBytes());
+        }
+    }
+
+    /**
+     * A commit contains the buffered output and the flushed cache entries. Each entry is written at most twice, to the
+     * changelog and to the output.
+     */
+    private long maxShareBytes() {
+        return logClient.maxTransactionBytes() / 4;
     }
 }

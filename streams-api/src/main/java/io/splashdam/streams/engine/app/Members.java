@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StoreKind;
 import io.splashdam.streams.engine.runtime.Engine;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.GroupLayout;
@@ -16,6 +14,7 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.SubTopologyTopics;
 import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Members {
     private final TopicWatch topics;
     private final MemberSettings settings;
-    private final AppConfig config;
+    private final AppSettings config;
     private final InstanceContext instance;
     private final EngineConfig engineConfig;
     private final LogClient logClient;
@@ -38,22 +37,13 @@ final class Members {
     private volatile List<HostTasks> hosts = List.of();
 
     /** @param server {@code application.server}, or empty */
-    Members(
-            TopicWatch topics,
-            MemberSettings settings,
-            AppConfig config,
-            InstanceContext instance,
-            EngineConfig engineConfig,
-            LogClient logClient,
-            StateDirectory directory,
-            AppStores opener,
-            String server) {
+    Members(TopicWatch topics, InstanceContext instance, StateDirectory directory, AppStores opener, String server) {
         this.topics = topics;
-        this.settings = settings;
-        this.config = config;
         this.instance = instance;
-        this.engineConfig = engineConfig;
-        this.logClient = logClient;
+        this.config = instance.settings();
+        this.settings = config.ofMembers(topics.plan().topology());
+        this.engineConfig = instance.engineConfig("0", config.threads());
+        this.logClient = instance.logClient();
         this.directory = directory;
         this.opener = opener;
         this.server = server;
@@ -61,14 +51,7 @@ final class Members {
 
     StreamThread thread(int number, StreamThread.Listener listener) {
         String name = instance.ids().streamThread(number);
-        return new StreamThread(
-                name,
-                () -> threadTasks(number, name),
-                config.commitIntervalMs(),
-                config.idleCommitIntervalMs(logClient),
-                instance.clock(),
-                instance.metrics(),
-                listener);
+        return instance.thread(number, () -> threadTasks(number, name), listener);
     }
 
     private ThreadTasks threadTasks(int number, String name) {
@@ -87,7 +70,7 @@ final class Members {
                 logClient,
                 opener,
                 layout,
-                config.stateFlushIntervalMs(),
+                config.number("state.flush.interval.ms"),
                 InstantSource.system());
         return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater, () -> topics.isOutdated(plan));
     }
@@ -127,7 +110,7 @@ final class Members {
         @Override
         public Map<TaskId, Long> storedPositions() {
             Map<TaskId, Long> stored =
-                    new HashMap<>(config.store() == StoreKind.IN_MEMORY ? Map.of() : directory.storedPositions());
+                    new HashMap<>(config.hasStoresInMemory() ? Map.of() : directory.storedPositions());
             // The stores of standbys are ahead of what was last written to the directory.
             opener.positions()
                     .sums(StorePositions.ChangelogPosition::offset)

@@ -1,14 +1,20 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Checks the topics that an application requires, before anything is opened. */
 final class StartChecks {
@@ -22,7 +28,7 @@ final class StartChecks {
      *
      * @throws StartFailure if a check fails; the message explains what to do
      */
-    static void run(ProcessorTopology topology, AppConfig config, LogClient logClient) {
+    static void run(ProcessorTopology topology, AppSettings config, LogClient logClient) {
         checkDeadLetters(config, logClient);
         for (SubTopology part : topology.subTopologies()) {
             for (SinkNode sink : part.sinks()) {
@@ -36,6 +42,30 @@ final class StartChecks {
             for (StoreSpec store : part.stores()) {
                 checkChangelog(config.applicationId(), store);
             }
+        }
+    }
+
+    /** Implements {@code create.missing.topics}. The topics get the brokers' default number of partitions. */
+    static void createMissingTopics(ProcessorTopology topology, AppSettings config, LogClient logClient) {
+        // Stores are restored from these topics, so retention would lose their entries.
+        Set<String> compacted = new HashSet<>();
+        topology.globals()
+                .forEach(part -> compacted.addAll(part.sources().get(0).topics()));
+        Set<String> topics = new TreeSet<>(topology.sourceTopics());
+        for (SubTopology part : topology.subTopologies()) {
+            part.stores().stream()
+                    .map(StoreSpec::sourceTopic)
+                    .filter(Objects::nonNull)
+                    .forEach(compacted::add);
+            part.sinks().stream()
+                    .filter(sink -> sink.topicExtractor() == null)
+                    .forEach(sink -> topics.add(sink.topic()));
+        }
+        Optional.ofNullable(config.handlers().deadLetterTopic()).ifPresent(topics::add);
+        topics.removeIf(topology::isRepartition);
+        for (String topic : topics) {
+            logClient.createTopicIfAbsent(
+                    topic, -1, compacted.contains(topic) ? Map.of("cleanup.policy", "compact") : Map.of());
         }
     }
 
@@ -58,7 +88,7 @@ final class StartChecks {
         return logClient.partitionCount(topic) < 0 && !(Profile.isKafkaStreams() && logClient.autoCreate(topic));
     }
 
-    private static void checkDeadLetters(AppConfig config, LogClient logClient) {
+    private static void checkDeadLetters(AppSettings config, LogClient logClient) {
         String topic = config.handlers().deadLetterTopic();
         if (topic != null && isMissing(topic, logClient)) {
             throw new StartFailure("Topic " + topic

@@ -7,10 +7,10 @@ import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.rocksdb.RocksBackend;
 import io.splashdam.state.rocksdb.RocksMemory;
-import io.splashdam.streams.AppConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StateDirectory;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.ConfigSetters;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -31,11 +31,11 @@ final class TaskDatabases {
     private static final Logger log = LoggerFactory.getLogger(TaskDatabases.class);
 
     private final ProcessorTopology topology;
-    private final AppConfig config;
+    private final AppSettings config;
     private final StateDirectory directory;
     private final LogClient logClient;
 
-    TaskDatabases(ProcessorTopology topology, AppConfig config, StateDirectory directory, LogClient logClient) {
+    TaskDatabases(ProcessorTopology topology, AppSettings config, StateDirectory directory, LogClient logClient) {
         this.topology = topology;
         this.config = config;
         this.directory = directory;
@@ -43,7 +43,7 @@ final class TaskDatabases {
     }
 
     StateBackend open(TaskId task, List<StoreSpec> specs) {
-        RocksMemory memory = RocksMemory.shared(config.stateMemoryBytes());
+        RocksMemory memory = RocksMemory.shared(config.number("state.memory"));
         List<StoreFormat> formats = specs.stream().map(this::storeFormat).toList();
         try {
             return RocksBackend.open(directory.task(task), specs, formats, memory, ConfigSetters.of(config.given()));

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.AppConfig;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -30,7 +30,7 @@ final class TopicWatch implements AutoCloseable {
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
 
-    private final AppConfig config;
+    private final AppSettings config;
     private final LogClient logClient;
     private final Exchange exchange;
     private final long intervalMs;
@@ -53,14 +53,14 @@ final class TopicWatch implements AutoCloseable {
      */
     TopicWatch(
             ProcessorTopology topology,
-            AppConfig config,
+            AppSettings config,
             LogClient logClient,
             Exchange exchange,
             Consumer<Plan> onChange) {
         this.config = config;
         this.logClient = logClient;
         this.exchange = exchange;
-        this.intervalMs = MemberSettingsParser.topicCheckIntervalMs(config);
+        this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
         this.plan = plan(topology, partitions(topology, topology.subTopologies()));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");

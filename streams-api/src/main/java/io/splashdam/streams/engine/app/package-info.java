@@ -1,7 +1,7 @@
 /**
  * Creates and stops the threads of an application, parses its settings, and runs queries on its stores.
  *
- * <p>{@link io.splashdam.streams.StreamsApp} calls this package under its lock. All other state is owned by the
+ * <p>{@link io.splashdam.streams.engine.app.Lifecycle} starts and stops the threads under its lock. All other state is owned by the
  * stream threads.
  */
 @NullMarked

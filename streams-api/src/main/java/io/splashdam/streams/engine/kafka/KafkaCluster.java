@@ -7,6 +7,7 @@ import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.engine.runtime.Election;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupMember;
+import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.OutputTransaction;
@@ -24,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.Config;
@@ -54,14 +54,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an application on a cluster that supports Kafka's protocol: Apache Kafka, or a Splashdam broker in another
- * process.
- *
- * <pre>{@code
- * try (StreamsApp app = new StreamsApp(topology, config, KafkaCluster.at("127.0.0.1:9092", Map.of()))) {
- *     app.start();
- *     app.awaitEnd();
- * }
- * }</pre>
+ * process. {@code KafkaStreams} creates one for its {@code bootstrap.servers}.
  *
  * <p>All settings reach Kafka's clients and their plug-ins, and so do those of the application.
  * The prefixes {@code consumer.}, {@code producer.} and {@code admin.}
@@ -79,16 +72,11 @@ public final class KafkaCluster implements LogClient {
     private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
     private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
 
-    /** Returns the users with READ on a group, or is null if the cluster has to be asked. */
-    private final @Nullable Function<String, HttpUsers> readers;
-
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
-    private final @Nullable Integer nodeId;
+    private final @Nullable HostBroker host;
 
-    private KafkaCluster(
-            ClientSettings settings, @Nullable Integer nodeId, @Nullable Function<String, HttpUsers> readers) {
-        this.readers = readers;
-        this.nodeId = nodeId;
+    private KafkaCluster(ClientSettings settings, @Nullable HostBroker host) {
+        this.host = host;
         this.settings = settings;
         this.admin = new SharedAdminClient(settings);
     }
@@ -105,18 +93,15 @@ public final class KafkaCluster implements LogClient {
 
     /** Creates a connection like {@link #at(String, Map)}, with the given factory of clients. */
     public static KafkaCluster at(String bootstrap, Map<String, ?> clientConfig, KafkaClients clients) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig, clients), null, null);
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig, clients), null);
     }
 
     /**
      * Creates the connection that {@code Embedded.on} returns on a node of a cluster. It keeps the defaults of an embedded
      * log, and elects one node for work that cannot be shared. The other parameters are those of {@link #at}.
-     *
-     * @param readers returns the node's users with READ on a group. Clients may need a login even if the nodes do not
      */
-    public static LogClient inNode(
-            int nodeId, Function<String, HttpUsers> readers, String bootstrap, Map<String, ?> clientConfig) {
-        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), nodeId, readers);
+    public static LogClient inNode(HostBroker host, String bootstrap, Map<String, ?> clientConfig) {
+        return new KafkaCluster(ClientSettings.of(bootstrap, clientConfig), host);
     }
 
     /**
@@ -147,7 +132,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public LogClient withSettings(Map<String, ?> ofApplication) {
-        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), nodeId, readers);
+        return ofApplication.isEmpty() ? this : new KafkaCluster(settings.withDefaults(ofApplication), host);
     }
 
     /** Removes a static member from its group. If this fails, its session expires. */
@@ -160,6 +145,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public @Nullable HostBroker host() {
+        return host;
+    }
+
+    @Override
     public String logId() {
         return admin.call(
                 "reading the cluster id", client -> client.describeCluster().clusterId());
@@ -167,7 +157,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public HttpUsers readersOf(String applicationId) {
-        return readers == null ? ClusterUsers.of(settings.admin(), applicationId) : readers.apply(applicationId);
+        return host == null ? ClusterUsers.of(settings.admin(), applicationId) : host.readersOf(applicationId);
     }
 
     @Override
@@ -241,7 +231,7 @@ public final class KafkaCluster implements LogClient {
         }
         NewTopic wanted = new NewTopic(
                         topic,
-                        Optional.of(partitions),
+                        partitions < 0 ? Optional.empty() : Optional.of(partitions),
                         settings.replicationFactor() < 0 ? Optional.empty() : Optional.of(settings.replicationFactor()))
                 .configs(config);
         admin.callOrNull(
@@ -268,7 +258,7 @@ public final class KafkaCluster implements LogClient {
                         settings,
                         applicationId,
                         applicationId + "-" + taskGroup,
-                        nodeId == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
+                        host == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
                 : new KafkaAtLeastOnce(this, settings, applicationId);
     }
 
@@ -284,12 +274,12 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Exchange defaultExchange() {
-        return nodeId == null ? Exchange.TOPIC : Exchange.LOCAL;
+        return host == null ? Exchange.TOPIC : Exchange.LOCAL;
     }
 
     @Override
     public @Nullable Election election(String work) {
-        return nodeId == null ? null : KafkaElection.join(settings, work, nodeId);
+        return host == null ? null : KafkaElection.join(settings, work, host.nodeId());
     }
 
     @Override

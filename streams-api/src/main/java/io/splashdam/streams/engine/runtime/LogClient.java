@@ -31,6 +31,11 @@ public interface LogClient {
         return this;
     }
 
+    /** Returns the broker in whose process the application runs, or null if it runs elsewhere. */
+    default @Nullable HostBroker host() {
+        return null;
+    }
+
     /** Returns the id of the log. Stores that were filled from another log are detected by it. */
     String logId();
 
@@ -64,6 +69,7 @@ public interface LogClient {
     /**
      * Creates a topic unless it exists.
      *
+     * @param partitions the number of partitions, or -1 for the default of the brokers
      * @param config topic settings by their Kafka names
      */
     void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.runtime.Election;
 import io.splashdam.streams.kstream.Consumed;
 import java.nio.file.Path;
@@ -58,8 +58,8 @@ class FencedMemberIT {
         splashdam.client().createTopicIfAbsent("in", 1, Map.of());
         var builder = new StreamsBuilder();
         builder.stream("in", Consumed.with(Serdes.String(), Serdes.String())).foreach((key, value) -> {});
-        var config = AppConfig.of("app").withStateDir(state);
-        try (var app = new StreamsApp(builder.build(), config, KafkaCluster.at(bootstrap, SETTINGS))) {
+        var config = StreamsConfig.of("app").with("state.dir", state);
+        try (var app = new KafkaStreams(builder.build(), config, KafkaCluster.at(bootstrap, SETTINGS))) {
             app.start();
             assertThat(app.await(State.RUNNING, WAIT)).isTrue();
 

@@ -9,10 +9,10 @@ import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
@@ -75,17 +75,17 @@ class KafkaClusterIT {
         return builder.build();
     }
 
-    private StreamsApp app(ProcessingGuarantee guarantee, String stateDir) {
+    private KafkaStreams app(ProcessingGuarantee guarantee, String stateDir) {
         return app(guarantee, Exchange.LOCAL, stateDir);
     }
 
-    private StreamsApp app(ProcessingGuarantee guarantee, Exchange exchange, String stateDir) {
-        AppConfig config = AppConfig.of("word-count")
-                .withStateDir(temp.resolve(stateDir))
-                .withGuarantee(guarantee)
-                .withExchange(exchange)
-                .withCommitIntervalMs(20);
-        return new StreamsApp(wordCount(), config, KafkaCluster.at(bootstrap, Map.of("cluster.timeout.ms", 20_000)));
+    private KafkaStreams app(ProcessingGuarantee guarantee, Exchange exchange, String stateDir) {
+        StreamsConfig config = StreamsConfig.of("word-count")
+                .with("state.dir", temp.resolve(stateDir))
+                .with("processing.guarantee", guarantee.name())
+                .with("exchange", exchange.name())
+                .with("commit.interval.ms", 20);
+        return new KafkaStreams(wordCount(), config, KafkaCluster.at(bootstrap, Map.of("cluster.timeout.ms", 20_000)));
     }
 
     private void write(String compression, int times, String line) throws InterruptedException, ExecutionException {
@@ -115,9 +115,9 @@ class KafkaClusterIT {
         }
     }
 
-    private static void awaitCounts(StreamsApp app, Map<String, Long> expected) {
+    private static void awaitCounts(KafkaStreams app, Map<String, Long> expected) {
         await().atMost(Duration.ofSeconds(20))
-                .until(() -> app.state() == State.RUNNING || app.state().hasEnded());
+                .until(() -> app.state() == State.RUNNING || app.state().hasCompletedShutdown());
         ReadOnlyKeyValueStore<String, Long> counts = app.store("counts");
         expected.forEach((word, count) -> await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(counts.get(word)).as(word).isEqualTo(count)));
@@ -133,7 +133,7 @@ class KafkaClusterIT {
     void countsGoOnWhereTheyStoodAfterARestart(ProcessingGuarantee guarantee, Exchange exchange, String compression)
             throws Exception {
         write(compression, 100, "a b a");
-        try (StreamsApp app = app(guarantee, exchange, "state")) {
+        try (KafkaStreams app = app(guarantee, exchange, "state")) {
             app.start();
             awaitCounts(app, Map.of("a", 200L, "b", 100L));
             write(compression, 100, "b");
@@ -141,14 +141,14 @@ class KafkaClusterIT {
         }
         write(compression, 10, "c");
         abort("d");
-        try (StreamsApp app = app(guarantee, exchange, "state")) {
+        try (KafkaStreams app = app(guarantee, exchange, "state")) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(20))).isTrue();
             assertThat(app.<String, Long>store("counts").get("c")).isEqualTo(10L);
             awaitCounts(app, Map.of("a", 200L, "b", 200L));
         }
         // All stores must be restored from their changelogs.
-        try (StreamsApp app = app(guarantee, exchange, "another-state")) {
+        try (KafkaStreams app = app(guarantee, exchange, "another-state")) {
             app.start();
             awaitCounts(app, Map.of("a", 200L, "b", 200L, "c", 10L));
         }
@@ -156,11 +156,11 @@ class KafkaClusterIT {
 
     @Test
     void aSecondInstanceTakesOverAndTheFirstEndsWithALineThatSaysSo() throws Exception {
-        try (StreamsApp first = app(ProcessingGuarantee.EXACTLY_ONCE, "first")) {
+        try (KafkaStreams first = app(ProcessingGuarantee.EXACTLY_ONCE, "first")) {
             first.start();
             write("none", 3, "a");
             awaitCounts(first, Map.of("a", 3L));
-            try (StreamsApp second = app(ProcessingGuarantee.EXACTLY_ONCE, "second")) {
+            try (KafkaStreams second = app(ProcessingGuarantee.EXACTLY_ONCE, "second")) {
                 second.start();
                 awaitCounts(second, Map.of("a", 3L));
                 write("none", 3, "a");
@@ -176,7 +176,7 @@ class KafkaClusterIT {
 
     @Test
     void fullStoresWithoutCommittedOffsetsAreNotCountedTwice() throws Exception {
-        try (StreamsApp app = app(ProcessingGuarantee.EXACTLY_ONCE, "state")) {
+        try (KafkaStreams app = app(ProcessingGuarantee.EXACTLY_ONCE, "state")) {
             app.start();
             write("none", 3, "a");
             awaitCounts(app, Map.of("a", 3L));
@@ -184,7 +184,7 @@ class KafkaClusterIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             admin.deleteConsumerGroups(List.of("word-count")).all().get();
         }
-        try (StreamsApp app = app(ProcessingGuarantee.EXACTLY_ONCE, "state")) {
+        try (KafkaStreams app = app(ProcessingGuarantee.EXACTLY_ONCE, "state")) {
             app.start();
             await().atMost(Duration.ofSeconds(20)).until(() -> app.state() == State.ERROR);
             assertThat(app.failure())
@@ -197,7 +197,7 @@ class KafkaClusterIT {
     @Test
     void missingTopicIsReportedAtStart() {
         splashdam.client().deleteTopic("counted");
-        try (StreamsApp app = app(ProcessingGuarantee.EXACTLY_ONCE, "state")) {
+        try (KafkaStreams app = app(ProcessingGuarantee.EXACTLY_ONCE, "state")) {
             assertThatThrownBy(app::start)
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("Topic counted, which");
@@ -233,9 +233,9 @@ class KafkaClusterIT {
                         builder.table("rows", Consumed.with(Serdes.String(), Serdes.String())),
                         (line, row) -> row == null ? "none" : "found")
                 .to("joined", Produced.with(Serdes.String(), Serdes.String()));
-        AppConfig config = AppConfig.of("join").withStateDir(temp.resolve("state"));
+        StreamsConfig config = StreamsConfig.of("join").with("state.dir", temp.resolve("state"));
 
-        try (StreamsApp app = new StreamsApp(builder.build(), config, KafkaCluster.at(bootstrap, Map.of()))) {
+        try (KafkaStreams app = new KafkaStreams(builder.build(), config, KafkaCluster.at(bootstrap, Map.of()))) {
             app.start();
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(values("joined")).hasSize(3 * perPartition));

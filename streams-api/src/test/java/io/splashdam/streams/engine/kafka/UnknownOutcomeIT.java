@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.State;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
@@ -76,19 +76,19 @@ class UnknownOutcomeIT {
         return splashdam;
     }
 
-    private AppConfig config() {
-        return AppConfig.of("visits-app")
-                .withStateDir(temp.resolve("state"))
-                .withMaxCacheBytes(0)
-                .withCommitIntervalMs(20);
+    private StreamsConfig config() {
+        return StreamsConfig.of("visits-app")
+                .with("state.dir", temp.resolve("state"))
+                .with("statestore.cache.max.bytes", 0)
+                .with("commit.interval.ms", 20);
     }
 
     private void lose(LossyProxy.Loss loss) throws Exception {
         try (LossyProxy proxy = new LossyProxy();
                 Splashdam splashdam = open(proxy)) {
             String bootstrap = "127.0.0.1:" + proxy.port();
-            try (StreamsApp app =
-                    new StreamsApp(count(), config(), KafkaCluster.at(bootstrap, Map.of("cluster.timeout.ms", 3000)))) {
+            try (KafkaStreams app = new KafkaStreams(
+                    count(), config(), KafkaCluster.at(bootstrap, Map.of("cluster.timeout.ms", 3000)))) {
                 app.start();
                 visit(bootstrap, 10);
                 awaitCount(app, 10);
@@ -118,7 +118,7 @@ class UnknownOutcomeIT {
                 Splashdam splashdam = open(proxy)) {
             String bootstrap = "127.0.0.1:" + proxy.port();
             KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of("cluster.timeout.ms", 3000));
-            try (StreamsApp app = new StreamsApp(builder.build(), config(), cluster)) {
+            try (KafkaStreams app = new KafkaStreams(builder.build(), config(), cluster)) {
                 app.start();
                 visit(bootstrap, 1);
                 assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
@@ -141,7 +141,7 @@ class UnknownOutcomeIT {
         }
     }
 
-    private static void awaitCount(StreamsApp app, long expected) {
+    private static void awaitCount(KafkaStreams app, long expected) {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
                 .until(() -> app.<String, Long>store("counts").get("page").equals(expected));

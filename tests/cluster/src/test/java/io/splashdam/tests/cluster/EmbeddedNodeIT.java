@@ -9,9 +9,9 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -43,14 +43,14 @@ class EmbeddedNodeIT {
     @Test
     void anApplicationKeepsItsStateInAClusterAndMovesToAnotherNode() throws Exception {
         try (Splashdam single = Splashdam.open(directory.resolve("1"));
-                StreamsApp app = start(single)) {
+                KafkaStreams app = start(single)) {
             addAndExpect(single, 1);
         }
         try (Splashdam first = node(1).quorum(quorum).open();
-                StreamsApp active = start(first)) {
+                KafkaStreams active = start(first)) {
             addAndExpect(first, 2);
             try (Splashdam second = node(2).join(first.listen(0)).open();
-                    StreamsApp standby = start(second)) {
+                    KafkaStreams standby = start(second)) {
                 addAndExpect(second, 3);
                 NodeState.awaitStored(directory.resolve("state-2/sums"));
                 assertThatThrownBy(() -> standby.store("totals").get("a"))
@@ -149,16 +149,17 @@ class EmbeddedNodeIT {
                 .set("log.retention.ms", "-1");
     }
 
-    private StreamsApp start(Splashdam node) {
+    private KafkaStreams start(Splashdam node) {
         node.client().createTopicIfAbsent("lines", 3, Map.of());
         node.client().createTopicIfAbsent("sums", 3, Map.of());
         StreamsBuilder builder = new StreamsBuilder();
         SumPrograms.addUp(builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String())), "sums");
-        AppConfig config = AppConfig.of("sums")
-                .withStateDir(
+        StreamsConfig config = StreamsConfig.of("sums")
+                .with(
+                        "state.dir",
                         directory.resolve("state-" + node.client().cluster().nodeId()))
-                .withStateFlushIntervalMs(200);
-        StreamsApp app = new StreamsApp(
+                .with("state.flush.interval.ms", 200);
+        KafkaStreams app = new KafkaStreams(
                 builder.build(),
                 config,
                 Embedded.on(node, Map.of("heartbeat.interval.ms", 100, "fetch.max.wait.ms", 20)));

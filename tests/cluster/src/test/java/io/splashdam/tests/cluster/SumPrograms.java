@@ -5,9 +5,9 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.Sources;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.kstream.Consumed;
@@ -66,8 +66,11 @@ final class SumPrograms {
         return Long.parseLong(line.substring(line.indexOf(' ') + 1));
     }
 
-    private static AppConfig config(String id, Path state) {
-        return AppConfig.of(id).withStateDir(state).withCommitIntervalMs(300).withStateFlushIntervalMs(2_000);
+    private static StreamsConfig config(String id, Path state) {
+        return StreamsConfig.of(id)
+                .with("state.dir", state)
+                .with("commit.interval.ms", 300)
+                .with("state.flush.interval.ms", 2_000);
     }
 
     /** A node with a pipeline that follows a file. The code is the same for a single node and all nodes of a cluster. */
@@ -103,7 +106,11 @@ final class SumPrograms {
                 splashdam.close();
             }));
             pipeline.connectors().onFailure(status -> Runtime.getRuntime().halt(1));
-            pipeline.app().setFailureHandler(failure -> Runtime.getRuntime().halt(1));
+            pipeline.app().setStateListener((to, from) -> {
+                if (to == KafkaStreams.State.PENDING_ERROR) {
+                    Runtime.getRuntime().halt(1);
+                }
+            });
             pipeline.start();
             System.out.println("ready kafka=" + splashdam.listen(0));
             pipeline.app().awaitEnd();
@@ -118,11 +125,15 @@ final class SumPrograms {
             for (String instance : List.of("a", "b")) {
                 StreamsBuilder builder = new StreamsBuilder();
                 addUp(builder.stream(INPUT, Consumed.with(Serdes.String(), Serdes.String())), PROTOCOL);
-                StreamsApp app = new StreamsApp(
+                KafkaStreams app = new KafkaStreams(
                         builder.build(),
-                        config(PROTOCOL, Path.of(args[1], instance)).withStandbyReplicas(1),
+                        config(PROTOCOL, Path.of(args[1], instance)).with("num.standby.replicas", 1),
                         KafkaCluster.at(args[0], ProcessCluster.CLIENT_TIMES));
-                app.setFailureHandler(failure -> Runtime.getRuntime().halt(1));
+                app.setStateListener((to, from) -> {
+                    if (to == KafkaStreams.State.PENDING_ERROR) {
+                        Runtime.getRuntime().halt(1);
+                    }
+                });
                 app.start();
             }
             KafkaStreamsSums.start(args[0], args[1]);

@@ -3,12 +3,11 @@ package org.example.dropin.random;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.AppConfig;
-import io.splashdam.streams.StreamsApp;
 import io.splashdam.streams.embedded.Embedded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.streams.KafkaStreams;
@@ -75,24 +74,29 @@ public final class BacklogRuns {
     public static final class InProcess {
         private InProcess() {}
 
-        /** Runs a {@code StreamsApp} on an embedded broker. */
+        /** Runs the topology on an embedded broker. */
         public static Map<String, List<String>> embedded(
                 long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker) {
             Backlog backlog = new Backlog(seed);
             var topology = (io.splashdam.streams.Topology) (Object) backlog.topology;
             Map<String, List<String>> results;
-            try (var app = new StreamsApp(topology, AppConfig.parse(backlog.settings(settings)), Embedded.on(broker))) {
+            try (var app =
+                    new io.splashdam.streams.KafkaStreams(topology, backlog.settings(settings), Embedded.on(broker))) {
                 CompletableFuture<Void> failure = new CompletableFuture<>();
-                app.setFailureHandler(failure::completeExceptionally);
+                app.setStateListener(
+                        (to, from) -> Optional.ofNullable(app.failure()).ifPresent(failure::completeExceptionally));
                 app.start();
-                awaitEnd(() -> app.state() == io.splashdam.streams.State.RUNNING && isConsumed.getAsBoolean(), failure);
+                awaitEnd(
+                        () -> app.state() == io.splashdam.streams.KafkaStreams.State.RUNNING
+                                && isConsumed.getAsBoolean(),
+                        failure);
                 results = backlog.stores(name -> view(app, name));
             }
             results.putAll(backlog.calls());
             return results;
         }
 
-        private static Object view(StreamsApp app, String store) {
+        private static Object view(io.splashdam.streams.KafkaStreams app, String store) {
             if (store.startsWith("windows")) {
                 return app.windowStore(store);
             }

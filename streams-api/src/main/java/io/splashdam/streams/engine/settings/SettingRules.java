@@ -1,6 +1,8 @@
-package io.splashdam.streams;
+package io.splashdam.streams.engine.settings;
 
+import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.kafka.ClientConfigs;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,36 +14,40 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the settings whose validity depends on their syntax or on other settings. The rules are Kafka Streams'. */
-final class SettingRules {
+public final class SettingRules {
     private static final Set<String> OPTIMIZATIONS = Set.of(
-            SettingNames.REUSE_KTABLE_SOURCE_TOPICS,
-            SettingNames.MERGE_REPARTITION_TOPICS,
-            SettingNames.SINGLE_STORE_SELF_JOIN);
+            StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS,
+            StreamsConfig.MERGE_REPARTITION_TOPICS,
+            StreamsConfig.SINGLE_STORE_SELF_JOIN);
     private static final String TRANSACTION_TIMEOUT = "producer.transaction.timeout.ms";
 
     private SettingRules() {}
 
-    static void check(StreamsConfig config) {
-        checkTags(config.getClientTags(), config.getList(SettingNames.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG));
-        if (SettingNames.EXACTLY_ONCE_V2.equals(config.getString(SettingNames.PROCESSING_GUARANTEE_CONFIG))) {
+    /** Throws a {@link ConfigException} if the settings contradict each other. */
+    public static void check(StreamsConfig config) {
+        checkTags(config.getClientTags(), config.getList(StreamsConfig.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG));
+        // The engine does not need this rule, because it commits before a transaction times out.
+        if (Profile.isKafkaStreams()
+                && StreamsConfig.EXACTLY_ONCE_V2.equals(config.getString(StreamsConfig.PROCESSING_GUARANTEE_CONFIG))) {
             checkTransactionTimeout(config);
         }
-        if (config.getBoolean(SettingNames.ENABLE_METRICS_PUSH_CONFIG)) {
+        if (config.getBoolean(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG)) {
             checkMetricsPush(config.originals());
         }
     }
 
-    static Set<String> optimizations(String text) {
+    /** Implements {@link StreamsConfig#verifyTopologyOptimizationConfigs}. */
+    public static Set<String> optimizations(String text) {
         Set<String> chosen = new HashSet<>(List.of(text.split("\\s*,\\s*")));
-        if (text.equals(SettingNames.OPTIMIZE)) {
+        if (text.equals(StreamsConfig.OPTIMIZE)) {
             return new HashSet<>(OPTIMIZATIONS);
         }
-        if (text.equals(SettingNames.NO_OPTIMIZATION)) {
+        if (text.equals(StreamsConfig.NO_OPTIMIZATION)) {
             return new HashSet<>();
         }
         if (!OPTIMIZATIONS.containsAll(chosen)) {
             throw new ConfigException(
-                    SettingNames.TOPOLOGY_OPTIMIZATION_CONFIG,
+                    StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG,
                     text,
                     "expected none, all, or some of " + new TreeSet<>(OPTIMIZATIONS));
         }
@@ -63,26 +69,26 @@ final class SettingRules {
     }
 
     private static void checkTags(Map<String, String> tags, List<String> used) {
-        if (tags.size() > SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE) {
+        if (tags.size() > StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE) {
             throw new ConfigException("There are " + tags.size() + " client.tag.* settings; keep at most "
-                    + SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE);
+                    + StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE);
         }
         if (!tags.keySet().containsAll(used)) {
             throw new ConfigException(
-                    SettingNames.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG,
+                    StreamsConfig.RACK_AWARE_ASSIGNMENT_TAGS_CONFIG,
                     used,
                     "each tag needs a value; set client.tag.<tag>");
         }
         tags.forEach((key, value) -> {
-            checkTagPart(key, "key", key, SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_KEY_LENGTH);
-            checkTagPart(key, "value", value, SettingNames.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH);
+            checkTagPart(key, "key", key, StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_KEY_LENGTH);
+            checkTagPart(key, "value", value, StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH);
         });
     }
 
     private static void checkTagPart(String key, String part, String text, int maxLength) {
         if (text.isBlank() || text.length() > maxLength) {
             throw new ConfigException(
-                    SettingNames.CLIENT_TAG_PREFIX + key,
+                    StreamsConfig.CLIENT_TAG_PREFIX + key,
                     text,
                     "expected a tag " + part + " of 1 to " + maxLength + " characters");
         }
@@ -90,7 +96,7 @@ final class SettingRules {
 
     private static void checkTransactionTimeout(StreamsConfig config) {
         Object given = config.originals().getOrDefault(TRANSACTION_TIMEOUT, ClientConfigs.TRANSACTION_TIMEOUT_MS);
-        long intervalMs = config.getLong(SettingNames.COMMIT_INTERVAL_MS_CONFIG);
+        long intervalMs = config.getLong(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG);
         if (ConfigDef.parseType(TRANSACTION_TIMEOUT, given, ConfigDef.Type.INT) instanceof Integer timeoutMs
                 && timeoutMs < intervalMs) {
             throw new IllegalArgumentException(
@@ -101,10 +107,11 @@ final class SettingRules {
 
     /** The application's metrics are pushed by its main consumers and its admin client. */
     private static void checkMetricsPush(Map<String, Object> given) {
-        String push = SettingNames.ENABLE_METRICS_PUSH_CONFIG;
-        List<String> keys = List.of(SettingNames.MAIN_CONSUMER_PREFIX + push, SettingNames.ADMIN_CLIENT_PREFIX + push);
+        String push = StreamsConfig.ENABLE_METRICS_PUSH_CONFIG;
+        List<String> keys =
+                List.of(StreamsConfig.MAIN_CONSUMER_PREFIX + push, StreamsConfig.ADMIN_CLIENT_PREFIX + push);
         for (String key :
-                keys.stream().anyMatch(given::containsKey) ? keys : List.of(SettingNames.CONSUMER_PREFIX + push)) {
+                keys.stream().anyMatch(given::containsKey) ? keys : List.of(StreamsConfig.CONSUMER_PREFIX + push)) {
             if (String.valueOf(given.get(key)).equalsIgnoreCase("false")) {
                 throw new ConfigException(key, false, "it contradicts " + push + "=true; set both to the same value");
             }

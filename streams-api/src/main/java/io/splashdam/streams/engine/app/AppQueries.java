@@ -1,0 +1,77 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.state.ReadOnlyKeyValueStore;
+import io.splashdam.streams.state.ReadOnlySessionStore;
+import io.splashdam.streams.state.ReadOnlyWindowStore;
+
+/** Finds the stores of an instance by their names, and gives them the codecs of the topology. Thread-safe. */
+public final class AppQueries {
+    private final Lifecycle app;
+    private final ProcessorTopology topology;
+    private final AppSettings config;
+
+    public AppQueries(Lifecycle app) {
+        this.app = app;
+        this.topology = app.topology();
+        this.config = app.context().settings();
+    }
+
+    /** Implements {@link KafkaStreams#store(String)}. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> ReadOnlyKeyValueStore<K, V> store(String name) {
+        AskedStore asked = asked(name);
+        return new QueryableStore<>(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
+    }
+
+    /** Returns a read-only view of a window store, like {@link #store}. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> ReadOnlyWindowStore<K, V> windowStore(String name) {
+        AskedStore asked = asked(name);
+        return WindowedQueries.windows(
+                asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value(), asked.windowSizeMs());
+    }
+
+    /** Returns a read-only view of a session store, like {@link #store}. */
+    @SuppressWarnings("unchecked") // the caller names the types that the topology gave the store
+    public <K, V> ReadOnlySessionStore<K, V> sessionStore(String name) {
+        AskedStore asked = asked(name);
+        return WindowedQueries.sessions(asked.owner(), (Codec<K>) asked.key(), (Codec<V>) asked.value());
+    }
+
+    /** Returns a store of any kind with its codecs, like {@link #store}. */
+    public AskedStore asked(String name) {
+        long windowSizeMs = topology.storeSerdes(name).windowSizeMs();
+        return new AskedStore(name, app.started().owner(name), keyCodec(name), valueCodec(name), windowSizeMs);
+    }
+
+    private Codec<?> keyCodec(String store) {
+        return Codecs.forStore(
+                config.serdes().key(store, topology.storeSerdes(store).key()),
+                topology.storeTopic(config.applicationId(), store));
+    }
+
+    private Codec<?> valueCodec(String store) {
+        return Codecs.forStoreValues(
+                config.serdes().value(store, topology.storeSerdes(store).value()),
+                topology.storeTopic(config.applicationId(), store),
+                topology.hasHeaders(store));
+    }
+
+    /** Returns the queries of Kafka Streams on a store. */
+    public StoreQueries of(String store) {
+        return new StoreQueries(app.started(), store, keyCodec(store), valueCodec(store), config.given());
+    }
+
+    /** Returns the users who may query the stores over HTTP. */
+    public HttpUsers readers() {
+        return config.isOn("state.server.login.required")
+                ? app.context().logClient().readersOf(config.applicationId())
+                : HttpUsers.EVERYONE;
+    }
+}

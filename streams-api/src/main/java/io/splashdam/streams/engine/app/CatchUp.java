@@ -1,0 +1,67 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.runtime.EndOffsetCheck;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
+public record CatchUp(Lifecycle app) {
+    private static final long CHECK_MS = 20;
+
+    /** Implements {@link KafkaStreams#awaitCaughtUp}. */
+    public boolean await(Duration timeout) throws InterruptedException {
+        long deadlineNs = Lifecycle.deadlineNs(timeout);
+        if (!app.awaitPrepared(deadlineNs) || !app.started().isPlanned()) {
+            return false;
+        }
+        ProcessorTopology resolved = app.started().checkTopics();
+        boolean isCaughtUp = awaitCommitted(topicsOfTasks(resolved), deadlineNs);
+        Set<String> between = topicsBetween(resolved);
+        // A record may pass through all of them, in any order.
+        for (int i = 0; isCaughtUp && i < between.size(); i++) {
+            isCaughtUp = awaitCommitted(between, deadlineNs);
+        }
+        return isCaughtUp;
+    }
+
+    /** Implements {@link KafkaStreams#endInput}. */
+    public boolean endInput(Duration timeout) throws InterruptedException {
+        return app.started().endInput(this, timeout);
+    }
+
+    /** Returns the source topics without those of global stores, whose offsets are never committed. */
+    private static Set<String> topicsOfTasks(ProcessorTopology resolved) {
+        Set<String> topics = new HashSet<>(resolved.sourceTopics());
+        resolved.globals()
+                .forEach(global -> topics.removeAll(global.sources().get(0).topics()));
+        return topics;
+    }
+
+    private Set<String> topicsBetween(ProcessorTopology resolved) {
+        if (app.context().exchange() == Exchange.LOCAL) {
+            return Set.of();
+        }
+        return resolved.repartitions().stream()
+                .map(each -> Exchange.physical(app.context().applicationId(), each.topic()))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean awaitCommitted(Set<String> topics, long deadlineNs) throws InterruptedException {
+        EndOffsetCheck check = new EndOffsetCheck(
+                app.context().applicationId(), topics, app.context().logClient());
+        // The stores can be queried only when they have been restored.
+        while (app.state() != State.RUNNING || !check.isCommitted()) {
+            if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            Thread.sleep(CHECK_MS);
+        }
+        return true;
+    }
+}

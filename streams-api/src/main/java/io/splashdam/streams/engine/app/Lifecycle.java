@@ -1,0 +1,526 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.state.StateException;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.metrics.ThreadState;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.HostBroker;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.ShutdownRequest;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.runtime.StateDirectory;
+import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.stores.TableFormats;
+import io.splashdam.streams.engine.task.TaskBuilder;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.errors.MissingSourceTopicException;
+import io.splashdam.streams.errors.StreamsException;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
+import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.processor.StandbyUpdateListener;
+import io.splashdam.streams.processor.StateRestoreListener;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops the threads of an instance, and derives its state from theirs. It implements these parts of {@link
+ * KafkaStreams}.
+ *
+ * <p>Thread-safe. The lock of this object guards its fields, because several threads start, stop and fail it. Listeners
+ * and handlers are called without it, and queries do not need it.
+ */
+public final class Lifecycle {
+    private static final Logger log = LoggerFactory.getLogger(KafkaStreams.class);
+
+    /** How long an embedded broker that is being closed waits for the instance. */
+    private static final Duration HOST_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ProcessorTopology topology;
+    private final InstanceContext context;
+    private final ClientStates states = new ClientStates();
+    private final AtomicInteger failedThreads = new AtomicInteger();
+    private volatile @Nullable StreamsUncaughtExceptionHandler uncaughtHandler;
+    private volatile boolean isPaused;
+    private StateRestoreListener restoreListener = new StateRestoreListener() {};
+    private @Nullable StandbyUpdateListener standbyListener;
+    private volatile String server;
+    private volatile @Nullable Throwable failure;
+    /** Null before the start. */
+    private volatile @Nullable AppThreads threads;
+
+    private volatile @Nullable BackgroundStart backgroundStart;
+    /** True while the background start has not started the threads. */
+    private boolean isPreparing;
+
+    private Runnable leaveHost = () -> {};
+    private int starting;
+    private int alive;
+
+    /** Creates an instance in the state {@code CREATED}. */
+    public Lifecycle(ProcessorTopology topology, InstanceContext context) {
+        if (topology.subTopologies().isEmpty() && topology.globals().isEmpty()) {
+            throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
+        }
+        this.context = context;
+        this.topology = TableFormats.apply(topology, context.settings().given());
+        this.server = context.settings().text("application.server");
+        // Kafka Streams reports invalid settings before the start.
+        context.settings().ofMembers(this.topology);
+    }
+
+    public synchronized void setStateListener(KafkaStreams.@Nullable StateListener listener) {
+        expectCreated();
+        states.setListener(listener);
+    }
+
+    public synchronized void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
+        expectCreated();
+        uncaughtHandler = handler;
+    }
+
+    public synchronized void setRestoreListener(StateRestoreListener listener) {
+        expectCreated();
+        restoreListener = listener;
+    }
+
+    public synchronized void setStandbyListener(@Nullable StandbyUpdateListener listener) {
+        expectCreated();
+        standbyListener = listener;
+    }
+
+    /** Sets the {@code host:port} at which others can query this instance, unless {@code application.server} is set. */
+    public synchronized void advertise(String hostAndPort) {
+        expectCreated();
+        server = server.isEmpty() ? hostAndPort : server;
+    }
+
+    private void expectCreated() {
+        if (state() != State.CREATED) {
+            throw new IllegalStateException("Expected an application that has not been started, but it is " + state());
+        }
+    }
+
+    /** Implements {@link KafkaStreams#start}. */
+    public void start() {
+        if (context.waitsForCluster()) {
+            startInBackground();
+        } else {
+            startNow();
+            states.deliver();
+        }
+    }
+
+    private synchronized void startNow() {
+        expectCreated();
+        TaskBuilder.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        AppThreads opened = open();
+        try {
+            opened.prepare();
+        } catch (RuntimeException e) {
+            release(opened);
+            throw e;
+        }
+        threads = opened;
+        moveTo(State.REBALANCING);
+        startThreads();
+    }
+
+    /** As in Kafka Streams, only the task that needs a missing serde fails. */
+    private void startInBackground() {
+        AppThreads opened;
+        BackgroundStart background;
+        synchronized (this) {
+            expectCreated();
+            try {
+                opened = open();
+            } catch (StartFailure e) {
+                throw KafkaExceptions.of(e);
+            }
+            background = new BackgroundStart(
+                    context.applicationId() + "-start", opened::prepare, new ThreadEvents(), this::onPrepared);
+            backgroundStart = background;
+            isPreparing = true;
+            threads = opened;
+            moveTo(State.REBALANCING);
+            background.start();
+        }
+        states.deliver();
+        if (!topology.globals().isEmpty()) {
+            awaitGlobalStores(opened, background);
+        }
+    }
+
+    /** Does the part of the start that does not need the log. */
+    private AppThreads open() {
+        AppThreads opened = new AppThreads(topology, context, new ThreadEvents(), restoreListener, server);
+        opened.open(standbyListener);
+        context.logClient().retain();
+        HostBroker host = context.logClient().host();
+        if (host != null) {
+            leaveHost = host.beforeClose(() -> close(HOST_TIMEOUT, true));
+        }
+        return opened;
+    }
+
+    private void release(AppThreads ended) {
+        ended.releaseResources();
+        context.logClient().close();
+        leaveHost.run();
+    }
+
+    private void onPrepared(@Nullable Throwable cause) {
+        boolean isStarting;
+        synchronized (this) {
+            isPreparing = false;
+            notifyAll();
+            isStarting = cause == null && state() == State.REBALANCING;
+            if (isStarting) {
+                startThreads();
+            } else {
+                started().discardThreads();
+                // The background start ends in place of the threads.
+                alive = 1;
+            }
+        }
+        if (!isStarting) {
+            onEnded(cause);
+        }
+        states.deliver();
+    }
+
+    private void startThreads() {
+        starting = started().count();
+        alive = starting;
+        started().start(isPaused);
+    }
+
+    /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
+    private void awaitGlobalStores(AppThreads opened, BackgroundStart background) {
+        try {
+            Throwable first = background.awaitFirstAnswer();
+            if (first == null) {
+                opened.awaitGlobalStores();
+            } else if (!(KafkaExceptions.of(first) instanceof MissingSourceTopicException)) {
+                throw new StreamsException("The global stores cannot be restored: " + first.getMessage(), first);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Receives the events of all threads, on these threads. */
+    private final class ThreadEvents implements StreamThread.Listener {
+        @Override
+        public void running() {
+            onRunning();
+            states.deliver();
+        }
+
+        @Override
+        public void rebalancing() {
+            onRebalancing();
+            states.deliver();
+        }
+
+        @Override
+        public boolean waitsForCluster() {
+            return context.waitsForCluster() && !context.settings().given().containsKey("cluster.timeout.ms");
+        }
+
+        @Override
+        public boolean shouldReplace(Throwable failure) {
+            failedThreads.incrementAndGet();
+            // A log that was given to the instance has been closed, or has exceeded its timeout.
+            return handle(failure) && (context.waitsForCluster() || !(failure instanceof LogAccessFailure));
+        }
+
+        @Override
+        public void ended(@Nullable Throwable failure) {
+            onEnded(failure);
+            states.deliver();
+        }
+    }
+
+    private synchronized void onRunning() {
+        starting--;
+        if (starting == 0 && state() == State.REBALANCING && failure == null) {
+            started().startFlushes();
+            moveTo(State.RUNNING);
+        }
+    }
+
+    private synchronized void onRebalancing() {
+        starting++;
+        if (state() == State.RUNNING) {
+            moveTo(State.REBALANCING);
+        }
+    }
+
+    /** Calls the user's handler, without the lock. Returns true if it wants the thread to be replaced. */
+    private boolean handle(Throwable failure) {
+        StreamsUncaughtExceptionHandler handler = uncaughtHandler;
+        if (handler == null) {
+            return false;
+        }
+        StreamThreadExceptionResponse response;
+        try {
+            response = handler.handle(KafkaExceptions.of(failure));
+        } catch (RuntimeException | Error e) {
+            log.error("Application {}: the uncaught exception handler has failed", context.applicationId(), e);
+            return false;
+        }
+        if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) {
+            moveTo(State.PENDING_ERROR);
+            started().threads().forEach(StreamThread::closeAllInstances);
+            states.deliver();
+        }
+        return response == StreamThreadExceptionResponse.REPLACE_THREAD;
+    }
+
+    private void onEnded(@Nullable Throwable cause) {
+        if (cause != null) {
+            recordFailure(cause);
+        }
+        if (cause instanceof ShutdownRequest) {
+            // Leaving would begin another rebalance before all members have received the request.
+            started().threads().forEach(StreamThread::closeWithoutLeaving);
+        }
+        if (cause != null) {
+            started().close();
+        }
+        synchronized (this) {
+            alive--;
+            if (alive == 0) {
+                release(started());
+                moveTo(failure != null ? State.ERROR : State.NOT_RUNNING);
+            }
+        }
+    }
+
+    /** Records the failure that stops the application, unless there is one already. */
+    private synchronized void recordFailure(Throwable cause) {
+        if (failure != null) {
+            return;
+        }
+        failure = cause;
+        moveTo(State.PENDING_ERROR);
+        if (cause instanceof StartFailure || cause instanceof StateException || cause instanceof ShutdownRequest) {
+            log.error("Application {} stops: {}", context.applicationId(), cause.getMessage());
+        } else {
+            log.error("Application {} stops: {}", context.applicationId(), cause.getMessage(), cause);
+        }
+    }
+
+    private synchronized void moveTo(State next) {
+        State before = state();
+        if (next.hasCompletedShutdown()) {
+            context.metrics().close();
+        }
+        states.moveTo(next);
+        notifyAll();
+        if (state() != before) {
+            log.info("Application {}: {} to {}", context.applicationId(), before, state());
+        }
+    }
+
+    /** Implements {@link KafkaStreams#pause} and {@link KafkaStreams#resume}. */
+    public synchronized void setPaused(boolean isOn) {
+        isPaused = isOn;
+        AppThreads running = threads;
+        if (running != null && !isPreparing) {
+            running.pause(isOn);
+        }
+    }
+
+    public boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Implements {@link KafkaStreams#addStreamThread}. */
+    public Optional<String> addStreamThread() throws InterruptedException {
+        StreamThread added;
+        synchronized (this) {
+            awaitPrepared(deadlineNs(ChronoUnit.FOREVER.getDuration()));
+            added = state().isRunningOrRebalancing() ? started().add() : null;
+            if (added == null) {
+                return Optional.empty();
+            }
+            alive++;
+            onRebalancing();
+            added.pause(isPaused);
+            added.start();
+        }
+        states.deliver();
+        return Optional.of(added.name());
+    }
+
+    /** Implements {@link KafkaStreams#removeStreamThread(Duration)}. */
+    public Optional<String> removeStreamThread(Duration timeout) throws InterruptedException {
+        long deadlineNs = deadlineNs(timeout);
+        StreamThread removed;
+        synchronized (this) {
+            if (!awaitPrepared(deadlineNs)) {
+                throw new TimeoutException(
+                        "No thread was removed, because the cluster has not responded within " + timeout);
+            }
+            // A thread that an earlier call has closed may still be blocked.
+            List<StreamThread> open = started().threads().stream()
+                    .filter(thread -> thread.state() != ThreadState.PENDING_SHUTDOWN && !thread.hasEnded())
+                    .toList();
+            if (!state().isRunningOrRebalancing() || open.size() < 2) {
+                return Optional.empty();
+            }
+            removed = open.get(open.size() - 1);
+            removed.close();
+        }
+        if (!removed.awaitEnd(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {
+            throw new TimeoutException(
+                    removed.name() + " has not stopped within " + timeout + "; it stops when it can");
+        }
+        started().remove(removed);
+        return Optional.of(removed.name());
+    }
+
+    /** Returns false if the background start has not ended before the deadline. */
+    boolean awaitPrepared(long deadlineNs) throws InterruptedException {
+        return await(() -> !isPreparing, deadlineNs);
+    }
+
+    /** Implements {@link KafkaStreams#await}. */
+    public synchronized boolean await(State expected, Duration timeout) throws InterruptedException {
+        await(() -> state() == expected || state().hasCompletedShutdown(), deadlineNs(timeout));
+        return state() == expected;
+    }
+
+    /** Implements {@link KafkaStreams#awaitEnd}. */
+    public void awaitEnd() throws InterruptedException {
+        await(State.NOT_RUNNING, ChronoUnit.FOREVER.getDuration());
+        Throwable cause = failure;
+        if (cause != null) {
+            throw new StreamsException(
+                    "Application " + context.applicationId() + " has stopped: " + cause.getMessage(), cause);
+        }
+    }
+
+    private synchronized boolean await(BooleanSupplier condition, long deadlineNs) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            long leftNs = deadlineNs - System.nanoTime();
+            if (leftNs <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+        }
+        return true;
+    }
+
+    static long deadlineNs(Duration timeout) {
+        // The conversion saturates; half of the range can be added to the current time.
+        return System.nanoTime() + Math.min(Long.MAX_VALUE / 2, TimeUnit.NANOSECONDS.convert(timeout));
+    }
+
+    /** Commits and stops all threads. Returns false if they have not ended in time. */
+    public boolean close(Duration timeout, boolean leavesGroup) {
+        AppThreads running = beginShutdown();
+        if (running != null) {
+            if (!leavesGroup) {
+                running.threads().forEach(StreamThread::closeWithoutLeaving);
+            }
+            running.close();
+        }
+        states.deliver();
+        long deadlineNs = deadlineNs(timeout);
+        BackgroundStart background = backgroundStart;
+        try {
+            return running == null
+                    || ((background == null || background.awaitEnd(deadlineNs)) && running.awaitEnd(deadlineNs));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Returns the threads that have to be closed, or null if the application has ended. */
+    private synchronized @Nullable AppThreads beginShutdown() {
+        if (state() == State.CREATED) {
+            moveTo(State.NOT_RUNNING);
+        }
+        if (state().hasCompletedShutdown()) {
+            return null;
+        }
+        moveTo(State.PENDING_SHUTDOWN);
+        BackgroundStart background = backgroundStart;
+        if (background != null) {
+            background.cancel();
+        }
+        return started();
+    }
+
+    /** Implements {@link KafkaStreams#cleanUp}. */
+    public synchronized void cleanUp() {
+        if (state() != State.CREATED && !state().hasCompletedShutdown()) {
+            throw new IllegalStateException("Expected an application that does not run, but it is " + state());
+        }
+        try (StateDirectory opened =
+                StateDirectory.open(context.settings().stateDirectory(context.logClient()), context.applicationId())) {
+            opened.clean();
+        } catch (StartFailure e) {
+            throw KafkaExceptions.of(e);
+        }
+    }
+
+    public State state() {
+        return states.state();
+    }
+
+    public @Nullable Throwable failure() {
+        return failure;
+    }
+
+    /** Returns the topology with the store formats of the settings. */
+    public ProcessorTopology topology() {
+        return topology;
+    }
+
+    public InstanceContext context() {
+        return context;
+    }
+
+    /** Returns the address of this instance, or an empty string. */
+    public String server() {
+        return server;
+    }
+
+    /** Returns the threads, or throws an {@link IllegalStateException} before the start. */
+    public AppThreads started() {
+        AppThreads running = threads;
+        if (running == null) {
+            throw new IllegalStateException("Expected an application that has been started, but it is " + state());
+        }
+        return running;
+    }
+
+    /** Returns the number of stream threads that have not ended. */
+    public int aliveThreads() {
+        AppThreads running = threads;
+        return running == null
+                ? 0
+                : (int) running.threads().stream()
+                        .filter(thread -> !thread.hasEnded())
+                        .count();
+    }
+
+    int failedThreads() {
+        return failedThreads.get();
+    }
+}

@@ -1,0 +1,20 @@
+package io.splashdam.streams.engine.runtime;
+
+import io.splashdam.broker.access.HttpUsers;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the broker in whose process an application runs. Thread-safe. */
+public interface HostBroker {
+    int nodeId();
+
+    /** Returns the directory for the state of applications, or null if the broker keeps its data in memory. */
+    @Nullable
+    Path stateDirectory();
+
+    /** Returns the users with READ on a group. Clients may need a login even if the nodes do not. */
+    HttpUsers readersOf(String group);
+
+    /** Runs an action before the broker is closed. Returns an action that cancels this. */
+    Runnable beforeClose(Runnable action);
+}

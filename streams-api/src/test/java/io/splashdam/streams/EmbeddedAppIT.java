@@ -1,0 +1,81 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.embedded.Embedded;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests what a short program leaves to the library: topics, the state directory and the order of closing. */
+class EmbeddedAppIT {
+    private static final StreamsConfig CONFIG = StreamsConfig.of("app")
+            .with("create.missing.topics", true)
+            .with("default.key.serde", Serdes.String())
+            .with("default.value.serde", Serdes.String());
+
+    @TempDir
+    Path temp;
+
+    private static Topology count() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("in").groupByKey().count();
+        return builder.build();
+    }
+
+    @Test
+    void theBrokerClosesItsApplicationsFirstAndKeepsTheirState() throws InterruptedException {
+        KafkaStreams streams;
+        try (Splashdam splashdam = Splashdam.open(temp)) {
+            streams = new KafkaStreams(count(), CONFIG, Embedded.on(splashdam));
+            streams.start();
+            new Lines(splashdam.client()).writeByKey("in", "a", "1");
+            Rig.catchUp(streams);
+        }
+
+        assertThat(streams.state()).isEqualTo(KafkaStreams.State.NOT_RUNNING);
+        assertThat(streams.failure()).isNull();
+        assertThat(temp.resolve("streams/app/0_0")).isDirectory();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void missingTopicsAreCreatedOnRequest(Rig.Mode mode) throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            Rig.catchUp(rig.start(
+                    mode,
+                    builder -> builder.stream("orders")
+                            .join(builder.globalTable("prices"), (key, order) -> key, (order, price) -> price)
+                            .repartition()
+                            .to("priced"),
+                    "create.missing.topics",
+                    true,
+                    "errors.dead.letter.queue.topic.name",
+                    "dead"));
+
+            assertThat(Embedded.on(rig.splashdam).topics())
+                    .filteredOn(topic -> !topic.startsWith("app-"))
+                    .containsExactlyInAnyOrder("in", "out", "orders", "prices", "priced", "dead");
+            assertThat(rig.client.isCompacted("prices")).isTrue();
+            assertThat(rig.client.isCompacted("orders")).isFalse();
+        }
+    }
+
+    @Test
+    void builtInMetricsAreRecordedOnRequest() throws InterruptedException {
+        StreamsConfig config = CONFIG.with("metrics.recording.level", "INFO").with("state.dir", temp);
+        try (Splashdam splashdam = Splashdam.inMemory(Map.of())) {
+            var streams = new KafkaStreams(count(), config, Embedded.on(splashdam));
+            streams.start();
+            Rig.catchUp(streams);
+
+            assertThat(streams.metrics().keySet()).map(MetricName::name).contains("state", "commit-total");
+        }
+    }
+}
