@@ -4,7 +4,6 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KTable;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the total of a suppressed table with a batch calculation. The application restarts with held changes. */
 class SuppressedTotalsIT {
@@ -80,10 +80,10 @@ class SuppressedTotalsIT {
     @ValueSource(booleans = {true, false})
     void finalResultsKeepTheTotal(boolean isCached) throws Exception {
         List<Input> input = input();
-        // As in Kafka Streams, the first record after a restart is never late. Its window has a second result.
-        input.add(input.size() / 2, input.get(0));
         Map<String, Long> rows = new HashMap<>();
         input.forEach(in -> rows.merge(in.key + "@" + in.timestampMs / WINDOW_MS, 1L, Long::sum));
+        // The first record after the restart is late.
+        input.add(input.size() / 2, input.get(0));
 
         long total = total(
                 builder -> builder.<String, String>stream("in")

@@ -4,6 +4,8 @@ import io.splashdam.streams.engine.time.CombinedWatermark;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ public final class TaskProgress {
 
     private final @Nullable CombinedWatermark watermarks;
     private final Map<String, Long> emittedMs = new TreeMap<>();
+    private final OperatorTimes operatorTimes = new OperatorTimes();
     private final Map<String, long[]> droppedByNode = new HashMap<>();
     private boolean hasCommitMetadata;
     private long streamTimeMs = NONE;
@@ -85,7 +88,31 @@ public final class TaskProgress {
     public void resume(long partitionTimeMs, Map<String, Long> committedEmittedMs) {
         hasCommitMetadata = true;
         advanceStreamTime(partitionTimeMs);
-        committedEmittedMs.forEach((store, timeMs) -> emittedMs.merge(store, timeMs, Math::max));
+        committedEmittedMs.forEach((name, timeMs) -> {
+            if (name.startsWith(OperatorTimes.PREFIX)) {
+                operatorTimes.resume(name, timeMs);
+            } else {
+                emittedMs.merge(name, timeMs, Math::max);
+            }
+        });
+    }
+
+    /**
+     * Makes the stream time of an operator survive restarts. Has no effect with watermarks, which the stores keep.
+     *
+     * @param name identifies the time within the task, usually by the operator's store
+     * @param read returns the time in milliseconds, or {@link #NONE}
+     * @param resume advances the time; called after the stores have been restored, and before the first record
+     */
+    public void keepTime(String name, LongSupplier read, LongConsumer resume) {
+        if (watermarks == null) {
+            operatorTimes.keep(name, read, resume);
+        }
+    }
+
+    /** Returns the times that {@link #keepTime} has added. */
+    public OperatorTimes operatorTimes() {
+        return operatorTimes;
     }
 
     /** Returns true if {@link #emittedMs} is committed with the offsets of the task. */

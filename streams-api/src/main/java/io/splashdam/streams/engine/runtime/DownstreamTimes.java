@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import io.splashdam.streams.engine.task.Task;
@@ -10,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps the stream time of the tasks behind a repartitioning in memory across restarts. These tasks have no offsets, so
- * each of them uses the metadata of one input of the engine (ADR 50).
+ * Keeps the stream times of the tasks behind a repartitioning in memory, and of their operators, across restarts. These
+ * tasks have no offsets, so each of them uses the metadata of one input of the engine (ADR 50).
  *
  * <p>Owned by the stream thread.
  */
@@ -19,16 +20,13 @@ final class DownstreamTimes {
     /** Marks the entries that are not the times of stores, whose names cannot contain it. */
     static final String PREFIX = "@";
 
-    /** More would not fit into the default of {@code offset.metadata.max.bytes}. */
-    private static final int MAX_TASKS_PER_OFFSET = 100;
-
     private final Map<String, Task> tasks = new TreeMap<>();
     private final Map<TopicPartition, Carrier> carriers = new HashMap<>();
 
     /** An input whose metadata holds the times of some tasks. */
     private static final class Carrier {
         final Map<String, Task> tasks = new HashMap<>();
-        final Map<String, Long> timesMs = new TreeMap<>();
+        Map<String, Long> timesMs = Map.of();
         long nextOffset;
     }
 
@@ -40,9 +38,12 @@ final class DownstreamTimes {
     CommitMetadata resume(CommitMetadata committed) {
         Map<String, Long> ofStores = new TreeMap<>();
         committed.emittedMs().forEach((name, timeMs) -> {
-            Task task = tasks.get(name);
-            if (task != null) {
+            int operatorAt = name.indexOf(OperatorTimes.PREFIX);
+            Task task = tasks.get(operatorAt < 0 ? name : name.substring(0, operatorAt));
+            if (task != null && operatorAt < 0) {
                 task.resumeStreamTime(timeMs);
+            } else if (task != null) {
+                task.operatorTimes().resume(name.substring(operatorAt), timeMs);
             } else if (!name.startsWith(PREFIX)) {
                 ofStores.put(name, timeMs);
             }
@@ -54,7 +55,7 @@ final class DownstreamTimes {
     void start(Map<TopicPartition, Long> offsets) {
         List<TopicPartition> inputs = List.copyOf(offsets.keySet());
         List<String> names = List.copyOf(tasks.keySet());
-        for (int i = 0; i < Math.min(names.size(), inputs.size() * MAX_TASKS_PER_OFFSET); i++) {
+        for (int i = 0; i < names.size() && !inputs.isEmpty(); i++) {
             TopicPartition input = inputs.get(i % inputs.size());
             Carrier carrier = carriers.computeIfAbsent(input, any -> new Carrier());
             carrier.tasks.put(names.get(i), tasks.get(names.get(i)));
@@ -66,12 +67,17 @@ final class DownstreamTimes {
     void addOffsets(Map<TopicPartition, Long> nextOffsets) {
         carriers.forEach((input, carrier) -> {
             carrier.nextOffset = nextOffsets.getOrDefault(input, carrier.nextOffset);
+            Map<String, Long> timesMs = new HashMap<>();
             carrier.tasks.forEach((name, task) -> {
-                Long timeMs = task.streamTimeMs();
-                if (timeMs != TaskProgress.NONE && !timeMs.equals(carrier.timesMs.put(name, timeMs))) {
-                    nextOffsets.put(input, carrier.nextOffset);
+                if (task.streamTimeMs() != TaskProgress.NONE) {
+                    timesMs.put(name, task.streamTimeMs());
+                    task.operatorTimes().addTo(timesMs, name);
                 }
             });
+            if (!timesMs.equals(carrier.timesMs)) {
+                carrier.timesMs = timesMs;
+                nextOffsets.put(input, carrier.nextOffset);
+            }
         });
     }
 

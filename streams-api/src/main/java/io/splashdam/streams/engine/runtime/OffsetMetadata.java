@@ -1,13 +1,19 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.task.CommitMetadata;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the times of tasks across restarts, in the metadata of committed offsets.
@@ -15,6 +21,11 @@ import java.util.Set;
  * <p>Owned by the stream thread.
  */
 final class OffsetMetadata {
+    private static final Logger log = LoggerFactory.getLogger(OffsetMetadata.class);
+
+    /** The default of the brokers' {@code offset.metadata.max.bytes}. */
+    private static final int MAX_CHARACTERS = 4096;
+
     private final String applicationId;
     private final LogClient logClient;
     private final Map<TopicPartition, InputQueue> queues;
@@ -23,6 +34,8 @@ final class OffsetMetadata {
 
     /** The partitions whose offsets are committed with metadata. */
     private final Set<TopicPartition> resumed = new HashSet<>();
+
+    private boolean isLimitLogged;
 
     OffsetMetadata(String applicationId, LogClient logClient, TaskWiring wiring) {
         this.applicationId = applicationId;
@@ -51,10 +64,38 @@ final class OffsetMetadata {
             InputQueue queue = resumed.contains(partition) ? queues.get(partition) : null;
             if (queue != null) {
                 CommitMetadata times = downstreamTimes.addTimes(partition, queue.commitMetadata());
-                metadata.put(partition, stamps.add(partition, offset, times).encode());
+                metadata.put(partition, encode(partition, offset, times));
             }
         });
         return metadata;
+    }
+
+    /** Leaves out the times of downstream tasks and of operators as far as the broker would refuse the metadata. */
+    private String encode(TopicPartition partition, long offset, CommitMetadata times) {
+        String text = stamps.add(partition, offset, times).encode();
+        if (text.length() <= MAX_CHARACTERS) {
+            return text;
+        }
+        if (!isLimitLogged) {
+            isLimitLogged = true;
+            log.warn(
+                    "Application {}: the offset of {} has no room for all {} stream times. After a restart, some windows"
+                            + " may accept a late record. Use watermarks, or more source partitions",
+                    applicationId,
+                    partition,
+                    times.emittedMs().size());
+        }
+        NavigableMap<String, Long> kept = new TreeMap<>(times.emittedMs());
+        Iterator<String> names = kept.descendingKeySet().iterator();
+        for (int excess = text.length() - MAX_CHARACTERS; excess > 0 && names.hasNext(); ) {
+            String name = names.next();
+            if (name.startsWith(OperatorTimes.PREFIX) || name.startsWith(DownstreamTimes.PREFIX)) {
+                names.remove();
+                excess -= (Integer.BYTES + name.length() + Long.BYTES) / 3 * 4;
+            }
+        }
+        return stamps.add(partition, offset, new CommitMetadata(times.partitionTimeMs(), kept))
+                .encode();
     }
 
     /** Called when no task reads these partitions any longer. */

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * </pre>
  *
  * @param partitionTimeMs the largest timestamp of the partition's processed records, or {@link TaskProgress#NONE}
- * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so
+ * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so.
+ *     Our own entries begin with {@code @} or {@code ~}, and Kafka Streams ignores them
  */
 public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs) {
     /** Metadata without times. */

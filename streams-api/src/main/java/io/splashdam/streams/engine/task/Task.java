@@ -8,6 +8,7 @@ import io.splashdam.state.VersionChanges;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +121,14 @@ public final class Task implements AutoCloseable {
      * Returns the metadata for the offset of an input with this partition time. Called after the task has been flushed.
      */
     public CommitMetadata commitMetadata(long partitionTimeMs) {
-        return new CommitMetadata(partitionTimeMs, taskProgress.emittedMs());
+        Map<String, Long> timesMs = new TreeMap<>(taskProgress.emittedMs());
+        operatorTimes().addTo(timesMs, "");
+        return new CommitMetadata(partitionTimeMs, timesMs);
+    }
+
+    /** See {@link TaskProgress#operatorTimes}. */
+    public OperatorTimes operatorTimes() {
+        return taskProgress.operatorTimes();
     }
 
     /** Lets the source node that reads {@code known} read another topic as well. */

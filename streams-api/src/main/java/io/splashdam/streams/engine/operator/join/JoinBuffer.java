@@ -51,6 +51,7 @@ public final class JoinBuffer implements Operator {
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
+        taskProgress.keepTime(side.store(), store::streamTimeMs, store::advance);
         this.keySerde = context.keyCodec(side.store(), side.keySerde());
         this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
     }

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
  */
 final class JoinTime {
     private long streamTimeMs = TaskProgress.NONE;
+    private boolean hasEnded;
     private long leftMs = TaskProgress.NONE;
     private long rightMs = TaskProgress.NONE;
     private long earliestWaitingMs = Long.MAX_VALUE;
@@ -40,10 +41,15 @@ final class JoinTime {
 
     /** Ends the wait of all records, because no match can arrive any more. */
     void endInput() {
-        streamTimeMs = Long.MAX_VALUE;
+        hasEnded = true;
     }
 
     long streamTimeMs() {
+        return hasEnded ? Long.MAX_VALUE : streamTimeMs;
+    }
+
+    /** Returns the stream time with which a later run continues, also if this one has ended its input. */
+    long latestRecordMs() {
         return streamTimeMs;
     }
 
@@ -80,6 +86,6 @@ final class JoinTime {
      * same output.
      */
     boolean mayHaveExpired(long openMs) {
-        return earliestWaitingMs != Long.MAX_VALUE && earliestWaitingMs + openMs < streamTimeMs;
+        return earliestWaitingMs != Long.MAX_VALUE && earliestWaitingMs + openMs < streamTimeMs();
     }
 }

@@ -59,6 +59,12 @@ public final class Suppress implements Operator {
         this.plan = plan;
         this.taskProgress = context.progress();
         this.buffer = SuppressionBuffer.of(context, store);
+        taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
+    }
+
+    private void resume(long timeMs) {
+        streamTimeMs = Math.max(streamTimeMs, timeMs);
+        releasedUpToMs = streamTimeMs - plan.waitMs();
     }
 
     /** Returns a factory for an operator that keeps the held changes in {@code store}. */
@@ -180,7 +186,8 @@ public final class Suppress implements Operator {
 
     /**
      * The first result of a window replaces nothing, but its prior value is the initializer's value if the aggregation
-     * has no cache. A window can have a second result at the very end of its grace period, or after a restart.
+     * has no cache. A window can have a second result at the very end of its grace period, or after its offsets
+     * have been reset.
      */
     private byte @Nullable [] lastForwarded(BufferedChange change) {
         return plan.isByWindow() && change.bufferTimeMs() > releasedUpToMs ? null : change.prior();

@@ -79,6 +79,7 @@ public final class SessionAggregate implements Operator {
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
+        taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
     }
 
@@ -89,13 +90,18 @@ public final class SessionAggregate implements Operator {
     }
 
     /**
-     * Restores the time of an earlier run, so that closed sessions stay closed. Without watermarks, stream time is
-     * stored only when the input ends.
+     * Restores the time of an earlier run, so that closed sessions stay closed. Without watermarks, the store has
+     * one only if that run has ended its input.
      */
     private void restoreTime() {
         if (streamTimeMs == TaskProgress.NONE) {
             streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
         }
+    }
+
+    private void advance(long timeMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, timeMs);
     }
 
     @Override
@@ -191,8 +197,7 @@ public final class SessionAggregate implements Operator {
 
     @Override
     public boolean onWatermark(long watermarkMs) {
-        restoreTime();
-        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        advance(watermarkMs);
         boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
         // The store may delete closed sessions only after their results have been forwarded.
         store.advance(streamTimeMs);

@@ -78,6 +78,7 @@ public final class SlidingAggregate implements Operator {
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
+        taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
     }
 
@@ -88,13 +89,18 @@ public final class SlidingAggregate implements Operator {
     }
 
     /**
-     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, stream time is
-     * stored only when the input ends.
+     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, the store has
+     * one only if that run has ended its input.
      */
     private void restoreTime() {
         if (streamTimeMs == TaskProgress.NONE) {
             streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
         }
+    }
+
+    private void advance(long timeMs) {
+        restoreTime();
+        streamTimeMs = Math.max(streamTimeMs, timeMs);
     }
 
     @Override
@@ -292,8 +298,7 @@ public final class SlidingAggregate implements Operator {
 
     @Override
     public boolean onWatermark(long watermarkMs) {
-        restoreTime();
-        streamTimeMs = Math.max(streamTimeMs, watermarkMs);
+        advance(watermarkMs);
         boolean hasForwarded = closed != null && closed.emit(streamTimeMs - graceMs);
         // The store may delete closed windows only after their results have been forwarded.
         store.advance(streamTimeMs);

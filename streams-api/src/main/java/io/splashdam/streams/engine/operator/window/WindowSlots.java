@@ -63,9 +63,10 @@ final class WindowSlots {
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
+        taskProgress.keepTime(store.entries().name(), () -> streamTimeMs, this::onWatermark);
     }
 
-    /** Advances stream time to the watermark. The store keeps the closed windows until {@link #expire} is called. */
+    /** Advances stream time without a record. The store keeps the closed windows until {@link #expire} is called. */
     void onWatermark(long watermarkMs) {
         restoreTime();
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
@@ -172,8 +173,8 @@ final class WindowSlots {
     }
 
     /**
-     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, stream time is
-     * stored only when the input ends.
+     * Restores the time of an earlier run, so that closed windows stay closed. Without watermarks, the store has
+     * one only if that run has ended its input.
      */
     private void restoreTime() {
         if (streamTimeMs == TaskProgress.NONE) {
