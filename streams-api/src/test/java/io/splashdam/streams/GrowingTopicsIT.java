@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,29 @@ class GrowingTopicsIT {
 
         Rig.eventually(() ->
                 assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("first", "new partition", "new topic"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, exactly_once_v2", "STANDALONE, at_least_once", "MEMBER, exactly_once_v2"})
+    void latestSkipsOnlyWhatWasWrittenBeforeTheFirstStart(Mode mode, String guarantee) throws Exception {
+        Consumer<StreamsBuilder> copy =
+                builder -> builder.stream(Pattern.compile("in.*")).to("out");
+        Object[] settings = {"auto.offset.reset", "latest", "processing.guarantee", guarantee};
+        rig.lines.write("in", 0, "old");
+        try (KafkaStreams idle = rig.start(mode, copy, settings)) {
+            assertThat(idle.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+        }
+        rig.lines.write("in", 0, "while stopped");
+        KafkaStreams app = rig.start(mode, copy, settings);
+        Rig.catchUp(app);
+
+        rig.grow("in", 2);
+        rig.create("inner");
+        rig.lines.write("in", 1, "new partition");
+        rig.lines.write("inner", 0, "new topic");
+        Rig.catchUp(app);
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("while stopped", "new partition", "new topic");
     }
 
     /** The offset of the idle topic is committed again, because its metadata has the time of the downstream task. */

@@ -1,56 +1,37 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
-import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.LagInfo;
-import io.splashdam.streams.TaskMetadata;
-import io.splashdam.streams.ThreadMetadata;
-import io.splashdam.streams.engine.runtime.ElectedTasks;
 import io.splashdam.streams.engine.runtime.Election;
-import io.splashdam.streams.engine.runtime.Engine;
-import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.FollowedStores;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.GlobalStreamThread;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.HostTasks;
-import io.splashdam.streams.engine.runtime.InputOffsets;
 import io.splashdam.streams.engine.runtime.LogClient;
-import io.splashdam.streams.engine.runtime.MemberSettings;
-import io.splashdam.streams.engine.runtime.StandaloneTasks;
 import io.splashdam.streams.engine.runtime.StateDirectory;
-import io.splashdam.streams.engine.runtime.StateUpdater;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.TaskPlan;
-import io.splashdam.streams.engine.runtime.ThreadTasks;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
-import io.splashdam.streams.processor.TaskId;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds the threads of an application and what they share: the state directory, the global stores and the log client.
@@ -262,7 +243,7 @@ public final class AppThreads {
     public Instances instances() {
         GroupLayout known = layout;
         if (known == null) {
-            TaskPlan none = new TaskPlan(List.of(), Map.of(), Map.of());
+            TaskPlan none = new TaskPlan(List.of(), Map.of(), Map.of(), Set.of());
             return new Instances(
                     topology, new GroupLayout(topology, none, config.applicationId(), topic -> 0), List.of());
         }
@@ -373,7 +354,8 @@ public final class AppThreads {
         if (storeFlushes != null) {
             return;
         }
-        StoreFlushes flushes = new StoreFlushes(config.applicationId(), threads, config.number("state.flush.interval.ms"));
+        StoreFlushes flushes =
+                new StoreFlushes(config.applicationId(), threads, config.number("state.flush.interval.ms"));
         GlobalStores all = globals;
         if (all != null) {
             flushes.alsoFlush(all);

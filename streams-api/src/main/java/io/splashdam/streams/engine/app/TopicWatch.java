@@ -1,19 +1,23 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.runtime.GroupLayout;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.streams.engine.runtime.TaskPlan;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +39,7 @@ final class TopicWatch implements AutoCloseable {
     private final Exchange exchange;
     private final long intervalMs;
     private final Consumer<Plan> onChange;
+    private final Map<String, Integer> firstPartitions;
     private final Thread thread;
     private volatile Plan plan;
     private volatile Map<String, Integer> globalPartitions = Map.of();
@@ -62,7 +67,8 @@ final class TopicWatch implements AutoCloseable {
         this.exchange = exchange;
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
-        this.plan = plan(topology, partitions(topology, topology.subTopologies()));
+        this.firstPartitions = partitions(topology, topology.subTopologies());
+        this.plan = plan(topology, firstPartitions);
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
     }
@@ -164,12 +170,19 @@ final class TopicWatch implements AutoCloseable {
     private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions) {
         Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
-        TaskPlan tasks = TaskPlan.of(topology, count, exchange);
+        TaskPlan tasks = TaskPlan.of(topology, count, exchange).withAddedPartitions(added(sourcePartitions));
         createRepartitionTopics(topology, tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) -> partitions.put(Exchange.physical(config.applicationId(), name), planned));
         return new Plan(
                 topology, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
+    }
+
+    private Set<TopicPartition> added(Map<String, Integer> sourcePartitions) {
+        Set<TopicPartition> added = new HashSet<>();
+        sourcePartitions.forEach((topic, count) -> IntStream.range(firstPartitions.getOrDefault(topic, 0), count)
+                .forEach(partition -> added.add(new TopicPartition(topic, partition))));
+        return added;
     }
 
     private void createRepartitionTopics(ProcessorTopology topology, TaskPlan tasks) {

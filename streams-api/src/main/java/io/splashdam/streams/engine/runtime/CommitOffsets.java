@@ -49,6 +49,11 @@ final class CommitOffsets {
         chosenOffsets.keySet().retainAll(positions.keySet());
     }
 
+    /** Returns true if start offsets have to be committed even if no record arrives. */
+    boolean hasChosen() {
+        return !chosenOffsets.isEmpty();
+    }
+
     /** Adds to the offsets of the processed records the others that the next commit must contain. */
     void addTo(Map<TopicPartition, Long> nextOffsets) {
         if (nextOffsets.isEmpty()) {

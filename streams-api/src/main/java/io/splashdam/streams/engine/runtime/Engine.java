@@ -74,7 +74,7 @@ public final class Engine implements AutoCloseable {
         this.logClient = logClient;
         this.transaction = transaction;
         this.stores = stores;
-        this.startOffsets = new StartOffsets(topology, config, logClient);
+        this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.wiring = new TaskWiring(topology, taskPlan, config, logClient, transaction, stores);
         this.taskRunner = new TaskRunner(topology, config, wiring);
@@ -286,7 +286,7 @@ public final class Engine implements AutoCloseable {
 
     /** Commits if there is something to commit, and waits for a pending commit otherwise. */
     void commitIfNeeded() {
-        if (taskRunner.hasUncommitted()) {
+        if (hasUncommitted()) {
             commit();
         } else {
             finishCommit();
@@ -356,12 +356,12 @@ public final class Engine implements AutoCloseable {
 
     /** Returns true if there is something to commit. */
     public boolean hasUncommitted() {
-        return taskRunner.hasUncommitted();
+        return taskRunner.hasUncommitted() || commitOffsets.hasChosen();
     }
 
     /** Returns true if the log may keep outputs of records whose offsets have not been committed. */
     boolean hasUncommittedOutputs() {
-        return hasUncommitted() && transaction.writesWithoutCommit();
+        return taskRunner.hasUncommitted() && transaction.writesWithoutCommit();
     }
 
     /** Returns whether a limit requires an early commit. */
@@ -399,7 +399,7 @@ public final class Engine implements AutoCloseable {
         try {
             taskRunner.drainWithWatermarks();
             wiring.turn().flush(commitCycle::flush);
-            boolean hasRead = !nextOffsets.isEmpty();
+            boolean hasRead = !nextOffsets.isEmpty() || commitOffsets.hasChosen();
             commitOffsets.addTo(nextOffsets);
             wiring.downstreamTimes().addOffsets(nextOffsets);
             storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
@@ -459,7 +459,7 @@ public final class Engine implements AutoCloseable {
     /** Commits, and writes the changes that the stores hold on the heap to their backends. */
     public void writeStores() {
         finishCommit();
-        if (taskRunner.hasUncommitted()) {
+        if (hasUncommitted()) {
             commit();
         }
         storeFlush.write(commitCycle.tasks(), taskRunner.nowMs());

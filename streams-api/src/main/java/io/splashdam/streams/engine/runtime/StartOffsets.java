@@ -26,10 +26,12 @@ final class StartOffsets {
     private static final Logger log = LoggerFactory.getLogger(StartOffsets.class);
 
     private final ProcessorTopology topology;
+    private final Set<TopicPartition> addedPartitions;
     private final EngineConfig config;
     private final LogClient logClient;
 
-    StartOffsets(ProcessorTopology topology, EngineConfig config, LogClient logClient) {
+    StartOffsets(ProcessorTopology topology, TaskPlan plan, EngineConfig config, LogClient logClient) {
+        this.addedPartitions = plan.addedPartitions();
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;
@@ -62,7 +64,10 @@ final class StartOffsets {
             return committed;
         }
         expectReset(partition, "has committed no offset of " + partition);
-        return resetOffset(partition, nowMs);
+        // All records of a new partition were written after the start, so no policy may skip them.
+        return addedPartitions.contains(partition)
+                ? logClient.beginningOffset(partition)
+                : resetOffset(partition, nowMs);
     }
 
     /** Returns the policy that applies {@code auto.offset.reset} to positions that are not in the log. */

@@ -101,7 +101,7 @@ public final class StateUpdater implements AutoCloseable {
         this.logClient = logClient;
         this.opener = opener;
         this.taskStores = new TaskStores(taskPlan, config, logClient, opener);
-        this.startOffsets = new StartOffsets(topology, config, logClient);
+        this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.layout = layout;
         this.flushIntervalMs = flushIntervalMs;
         this.clock = clock;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -23,11 +24,18 @@ import java.util.function.ToIntFunction;
  * @param partitions the number of tasks by sub-topology id
  * @param repartitionPartitionCounts the number of partitions by repartition topic; it equals that of the topics with
  *     which the repartition topic is joined
+ * @param addedPartitions the source partitions that have been created since the instance started
  */
 public record TaskPlan(
         List<List<SubTopology>> groups,
         Map<Integer, Integer> partitions,
-        Map<String, Integer> repartitionPartitionCounts) {
+        Map<String, Integer> repartitionPartitionCounts,
+        Set<TopicPartition> addedPartitions) {
+    /** Returns a copy with other {@link #addedPartitions}. */
+    public TaskPlan withAddedPartitions(Set<TopicPartition> added) {
+        return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.copyOf(added));
+    }
+
     /**
      * Creates the plan for {@link Exchange#LOCAL}.
      *
@@ -66,7 +74,7 @@ public record TaskPlan(
         List<List<SubTopology>> groups = exchange == Exchange.LOCAL
                 ? groups(topology, ordered)
                 : ordered.stream().map(List::of).toList();
-        return new TaskPlan(groups, partitions, repartitionPartitionCounts);
+        return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.of());
     }
 
     /**
