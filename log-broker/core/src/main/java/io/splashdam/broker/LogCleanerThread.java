@@ -224,8 +224,8 @@ final class LogCleanerThread implements AutoCloseable {
      */
     private @Nullable CleaningSnapshot snapshotOf(Partition partition) {
         CompletableFuture<@Nullable CleaningSnapshot> future = new CompletableFuture<>();
-        AppendTask snapshotTask = nowMs ->
-                future.complete(partition.isClosed() ? null : partition.log().cleaningSnapshot());
+        AppendTask snapshotTask = nowMs -> future.complete(
+                partition.isClosed() ? null : partition.log().appender().cleaningSnapshot());
         if (!ring.tryRun(snapshotTask)) {
             return null;
         }

@@ -47,8 +47,8 @@ final class Maintenance {
             return;
         }
         try {
-            partition.log().maintain(nowMs, partition.highWatermark());
-            partition.log().producers().expire(nowMs, producerExpirationMs.getAsLong());
+            partition.log().retention().maintain(nowMs, partition.highWatermark());
+            partition.log().appender().producers().expire(nowMs, producerExpirationMs.getAsLong());
         } catch (CorruptLogException e) {
             log.error("{}: retention failed and will be retried", partition, e);
         } catch (IOException e) {

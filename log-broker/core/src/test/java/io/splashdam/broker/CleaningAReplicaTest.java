@@ -60,7 +60,7 @@ class CleaningAReplicaTest {
         BatchBuilder builder = new BatchBuilder();
         builder.begin(ByteBuffer.allocate(128));
         builder.append(1, new byte[1], new byte[1]);
-        log.stage(builder.build(), 0, clock.millis());
-        log.writeStaged(clock.millis());
+        log.appender().stage(builder.build(), 0, clock.millis());
+        log.appender().writeStaged(clock.millis());
     }
 }

@@ -60,7 +60,7 @@ final class Follower {
                 partition.log().id(),
                 partition.leaderEpoch(),
                 Math.max(end, minFetchOffset),
-                partition.log().epochAt(end - 1),
+                partition.log().epochs().at(end - 1),
                 partition.startOffset(),
                 maxBytes,
                 hasReaders(nowMs) && partition.highWatermark() < end ? partition.highWatermark() : Long.MAX_VALUE);
@@ -154,7 +154,7 @@ final class Follower {
         long end = partition.flushedEnd();
         return leaderStart >= end
                 && partition.highWatermark() < end
-                && partition.log().epochAt(end - 1) < partition.leaderEpoch();
+                && partition.log().epochs().at(end - 1) < partition.leaderEpoch();
     }
 
     /**

@@ -26,9 +26,9 @@ public record LogAdjustment(Partition partition, Kind kind, long offset, long mi
     /** Prepares the change for the checkpointer. */
     public LogCheckpoint.Truncation plan() throws IOException {
         return switch (kind) {
-            case TRUNCATE -> partition.log().planTruncation(offset);
-            case RESTART -> partition.log().planRestart(offset);
-            case SKIP -> partition.log().planSkip(offset);
+            case TRUNCATE -> partition.log().truncator().planTruncation(offset);
+            case RESTART -> partition.log().truncator().planRestart(offset);
+            case SKIP -> partition.log().truncator().planSkip(offset);
         };
     }
 }

@@ -232,7 +232,7 @@ public final class ReplicaFetcher {
                 @Override
                 public void run(long nowMs) {
                     if (!partition.isClosed()) {
-                        partition.log().advanceStartOffset(startOffset);
+                        partition.log().retention().advanceStartOffset(startOffset);
                     }
                 }
 

@@ -372,7 +372,7 @@ public final class LocalClient {
                 return;
             }
             try {
-                partition.log().advanceStartOffset(offset);
+                partition.log().retention().advanceStartOffset(offset);
                 future.complete(partition.startOffset());
             } catch (RuntimeException e) {
                 future.completeExceptionally(new LocalException(

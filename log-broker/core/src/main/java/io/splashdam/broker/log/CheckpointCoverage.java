@@ -1,12 +1,23 @@
 package io.splashdam.broker.log;
 
+import io.splashdam.broker.log.segment.LogEnd;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
 /**
  * Tracks how much of a log the checkpoint covers, and which journal entries the log still needs.
  *
- * <p>Methods are synchronized because the flush thread adds entries while the checkpointer marks them as covered.
+ * <p>Methods are synchronized because the flush thread adds entries while the checkpointer marks them as covered. Those
+ * for atomic appends need no lock.
  */
 public final class CheckpointCoverage {
     private static final long NONE = Long.MAX_VALUE;
+
+    /**
+     * The log end before each atomic append that has no journal entry yet. Added by the append thread, removed by the
+     * flush thread.
+     */
+    private final Deque<LogEnd> beforeAtomic = new ConcurrentLinkedDeque<>();
 
     private long firstUncovered = NONE;
     private long lastEntry;
@@ -65,7 +76,8 @@ public final class CheckpointCoverage {
         return checkpointedMs;
     }
 
-    long checkpointOffset() {
+    /** Returns the offset up to which the checkpoint covers the log. */
+    public long checkpointOffset() {
         return checkpointOffset;
     }
 
@@ -79,5 +91,29 @@ public final class CheckpointCoverage {
     /** Clears the flag that marks the log as changed since the last checkpoint. */
     public synchronized void clearDirty() {
         isDirty = false;
+    }
+
+    /** Adds an atomic append that begins at {@code before}. No checkpoint may cover it until it has a journal entry. */
+    void noteAtomic(LogEnd before) {
+        beforeAtomic.add(before);
+    }
+
+    /** Returns {@code seen}, or the start of the oldest atomic append below it that has no journal entry yet. */
+    public LogEnd beforeAtomic(LogEnd seen) {
+        LogEnd atomic = beforeAtomic.peek();
+        return atomic != null && atomic.offset() < seen.offset() ? atomic : seen;
+    }
+
+    /**
+     * Called on the flush thread when the journal entry of the oldest atomic append is on the disk, and before the
+     * append is acknowledged.
+     */
+    public void noteAtomicCommitted() {
+        beforeAtomic.poll();
+    }
+
+    /** Forgets the atomic appends that a truncation has removed. */
+    void forgetAtomicFrom(long offset) {
+        beforeAtomic.removeIf(atomic -> atomic.offset() >= offset);
     }
 }

@@ -26,6 +26,21 @@ public final class LeaderEpochsFile {
         return known;
     }
 
+    /** Returns the leader epoch of the record at {@code offset}, or -1 if it is not known. */
+    public int at(long offset) {
+        return known.at(offset);
+    }
+
+    /** Returns the leader epoch of the first record, or -1 if the log has never had one. */
+    public int earliest() {
+        return known.earliest();
+    }
+
+    /** Returns the newest leader epoch in the log, or -1 if there is none. */
+    public int latest() {
+        return known.latest();
+    }
+
     /** Sets the epochs found in batches of the log. The next checkpoint writes them to the file. */
     void take(LeaderEpochs changed) {
         if (changed != known) {

@@ -4,7 +4,7 @@ import io.splashdam.broker.log.segment.Segment;
 import java.nio.ByteBuffer;
 
 /**
- * Describes the result of {@link PartitionLog#writeStaged}: consecutive batches in one segment that are not durable
+ * Describes the result of {@link LogAppender#writeStaged}: consecutive batches in one segment that are not durable
  * yet. The buffers must not be changed until the journal has committed them.
  *
  * @param log the log that contains the batches

@@ -1,6 +1,7 @@
 /**
- * The log of a partition. {@link io.splashdam.broker.log.PartitionLog} appends batches to segments, applies retention, and
- * keeps the producer state and the leader epochs. The packages around it depend on each other in one direction:
+ * The log of a partition. {@link io.splashdam.broker.log.PartitionLog} holds what readers see. {@code LogAppender},
+ * {@code LogTruncator} and {@code LogRetention} change it, and {@code LogFlusher} forces its files. The packages around
+ * it depend on each other in one direction:
  *
  * <pre>
  *   log.directory ─┬─► log.recovery ─┬─► log.journal ─► log ─► log.segment ─► log.disk

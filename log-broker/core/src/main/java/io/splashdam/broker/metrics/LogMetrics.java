@@ -95,7 +95,7 @@ public record LogMetrics(
             size.addDetail(partition.log().sizeBytes(), labels);
             end.addDetail(partition.endOffset(), labels);
             start.addDetail(partition.startOffset(), labels);
-            segments.addDetail(partition.log().segmentCount(), labels);
+            segments.addDetail(partition.log().segments().all().length, labels);
             counts.partitions++;
             if (partition.isLeader()
                     && !partition.isClosed()

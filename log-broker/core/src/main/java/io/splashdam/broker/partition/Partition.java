@@ -95,7 +95,7 @@ public final class Partition {
         this.leaderEpoch = leaderEpoch;
         this.isReplicated = isReplicated;
         epochStartOffset = log.endOffset();
-        watermarks = new Watermarks(committed, log.endOffset(), log.producers().firstOpenTransactionOffset());
+        watermarks = new Watermarks(committed, log.endOffset(), log.appender().producers().firstOpenTransactionOffset());
         watermarks.advanceTo(log.startOffset());
         this.leadership = leadership.apply(this);
     }
@@ -217,7 +217,7 @@ public final class Partition {
 
     /** Returns the leader epoch of the first record, or -1 if the log has never had one. */
     public int earliestEpoch() {
-        return log.earliestEpoch();
+        return log.epochs().earliest();
     }
 
     /** Returns the log start offset. */
@@ -272,7 +272,7 @@ public final class Partition {
                     errorWhenClosed(), isReplicated ? Leadership.NOT_LEADER : "The topic has been deleted.");
         }
         if (rule == AppendRule.COPY) {
-            log.stageCopied(batches);
+            log.appender().stageCopied(batches);
             return admission.staged(log.endOffset(), -1);
         }
         if (leadership != null && leadership.isUnderMinIsr() && rule.requiresAllReplicas()) {
@@ -291,12 +291,12 @@ public final class Partition {
             }
         }
         noteTransactions(batches);
-        return admission.staged(log.stage(batches, leaderEpoch, nowMs), logAppendTime(nowMs));
+        return admission.staged(log.appender().stage(batches, leaderEpoch, nowMs), logAppendTime(nowMs));
     }
 
     /** Checks the sequence number and transaction of the batch in {@link #view}. */
     private SequenceCheck check(AppendRule rule) {
-        ProducerStates producers = log.producers();
+        ProducerStates producers = log.appender().producers();
         if (view.isControl()) {
             EndTransactionMarker marker = EndTransactionMarker.of(view);
             if (marker == null || (!isReplicated && !producers.hasOpenTransaction(view.producerId()))) {
@@ -354,7 +354,7 @@ public final class Partition {
     public WrittenBatches writeStaged(long nowMs, boolean isAtomic) throws IOException {
         isMarkedForWrite = false;
         try {
-            WrittenBatches writtenBatches = log.writeStaged(nowMs, isAtomic);
+            WrittenBatches writtenBatches = log.appender().writeStaged(nowMs, isAtomic);
             stagedTransactions.forEach(this::take);
             return writtenBatches;
         } finally {
@@ -374,7 +374,7 @@ public final class Partition {
     public void discardStaged() {
         isMarkedForWrite = false;
         stagedTransactions.clear();
-        log.discardStaged();
+        log.appender().discardStaged();
     }
 
     // ---------------------------------------------------------------- flush thread
@@ -471,7 +471,7 @@ public final class Partition {
     /** Compares the position of a follower with this log, like {@link #checkFetch}. It may also read the log. */
     public FetchCheck checkFollowerFetch(int currentLeaderEpoch, long offset, int lastFetchedEpoch) {
         FetchCheck check = checkFetch(currentLeaderEpoch, offset, lastFetchedEpoch);
-        if (check.isValid() && lastFetchedEpoch >= 0 && lastFetchedEpoch < log.latestEpoch()) {
+        if (check.isValid() && lastFetchedEpoch >= 0 && lastFetchedEpoch < log.epochs().latest()) {
             check = checkEarlierEpoch(offset, lastFetchedEpoch);
         }
         return closed ? new FetchCheck(errorWhenClosed(), null) : check;

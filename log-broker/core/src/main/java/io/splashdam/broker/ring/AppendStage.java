@@ -95,7 +95,7 @@ final class AppendStage {
         request.setResult(admission.baseOffset(), admission.logAppendTimeMs());
         if (rule.requiresAllReplicas()) {
             // A duplicate waits too, because the original may not be committed yet.
-            request.requireCommit(partition.leadership(), partition.log().stagedEndOffset());
+            request.requireCommit(partition.leadership(), partition.log().appender().stagedEndOffset());
         }
         switch (admission.status()) {
             case REJECTED -> request.fail(admission.error(), admission.message());
@@ -203,7 +203,7 @@ final class AppendStage {
 
     private void requireSpace(Partition partition) throws IOException {
         try {
-            directory.writeOutage().requireSpace(partition.log().stagedBytes());
+            directory.writeOutage().requireSpace(partition.log().appender().stagedBytes());
         } catch (IOException e) {
             partition.discardStaged();
             throw e;
@@ -338,7 +338,7 @@ final class AppendStage {
         for (int i = 0; i < group.written().size(); i++) {
             WrittenBatches writtenBatches = group.written().get(i);
             try {
-                writtenBatches.log().truncateTo(writtenBatches.baseOffset());
+                writtenBatches.log().truncator().truncateTo(writtenBatches.baseOffset());
             } catch (IOException e) {
                 directory.fail(e);
                 return;

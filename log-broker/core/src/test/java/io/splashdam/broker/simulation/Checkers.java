@@ -133,11 +133,12 @@ final class Checkers {
                     ? history.isCut()
                             || found.fold()
                                     .lastRecords()
-                                    .equals(found.log().producers().lastRecords())
-                    : found.fold().equals(found.log().producers());
+                                    .equals(found.log().appender().producers().lastRecords())
+                    : found.fold().equals(found.log().appender().producers());
             if (found.foldsFromStart() && !isSame) {
-                throw new AssertionError("Expected the producers of " + history + " to be the fold of its log, "
-                        + found.fold() + ", but they are " + found.log().producers());
+                throw new AssertionError(
+                        "Expected the producers of " + history + " to be the fold of its log, " + found.fold()
+                                + ", but they are " + found.log().appender().producers());
             }
         }
     }

@@ -332,7 +332,7 @@ final class Simulation {
         historyOf(log.id()).cutFrom(to - 4);
         producersOf(log.id()).forEach(SimulatedProducer::beginAnew);
         try {
-            log.truncateTo(to);
+            log.truncator().truncateTo(to);
             partitions.put(log.id(), new Partition(log, starts));
         } catch (IOException e) {
             if (!log.isFailed() && !directory().isFailed()) {
@@ -357,9 +357,9 @@ final class Simulation {
         try {
             if (random.nextBoolean()) {
                 long most = partition.highWatermark() - log.startOffset();
-                log.advanceStartOffset(log.startOffset() + random.nextLong(most / 2 + 1));
+                log.retention().advanceStartOffset(log.startOffset() + random.nextLong(most / 2 + 1));
             } else {
-                log.maintain(nowMs, partition.highWatermark());
+                log.retention().maintain(nowMs, partition.highWatermark());
             }
         } catch (IOException e) {
             if (e instanceof CorruptLogException) {
@@ -407,13 +407,13 @@ final class Simulation {
         }
         PartitionLog log = partition.log();
         CleanablePart part = directory().cleaner().cleanablePart(log, partition.highWatermark(), nowMs);
-        if (part.from() == part.to() || log.stagedBytes() > 0) {
+        if (part.from() == part.to() || log.appender().stagedBytes() > 0) {
             return;
         }
         CleanerConfig memory = new CleanerConfig(random.nextInt(3) == 0 ? 24 * 12 : 1 << 16, 1024);
         cleaning = directory()
                 .cleaner()
-                .begin(log, part, log.cleaningSnapshot(), memory, LogCleaning.Throttle.UNLIMITED, nowMs);
+                .begin(log, part, log.appender().cleaningSnapshot(), memory, LogCleaning.Throttle.UNLIMITED, nowMs);
     }
 
     private void addTopic() {

@@ -197,7 +197,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
             return refused(wanted, ErrorCode.OFFSET_OUT_OF_RANGE);
         }
         try {
-            partition.log().advanceStartOffset(offset);
+            partition.log().retention().advanceStartOffset(offset);
         } catch (RuntimeException e) {
             log.error("Cannot delete the records of {} below {}", partition, offset, e);
             return refused(wanted, ErrorCode.KAFKA_STORAGE_ERROR);

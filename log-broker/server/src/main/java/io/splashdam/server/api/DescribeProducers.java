@@ -75,7 +75,7 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
     /** Describes the producers of a partition. Runs on the append thread, which owns them. */
     private static PartitionResponse described(Partition partition) {
         PartitionResponse response = new PartitionResponse().setPartitionIndex(partition.number());
-        for (ActiveProducer producer : partition.log().producers().active()) {
+        for (ActiveProducer producer : partition.log().appender().producers().active()) {
             response.activeProducers()
                     .add(new ProducerState()
                             .setProducerId(producer.producerId())

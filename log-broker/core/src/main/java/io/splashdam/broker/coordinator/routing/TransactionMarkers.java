@@ -57,7 +57,7 @@ public final class TransactionMarkers implements MarkerWriter {
 
     private CompletionStage<ErrorCode> passToGroups(Partition partition, TransactionWrite.EndMarker marker) {
         return ProducerCheck.inCluster(
-                        ring, partition, () -> check(partition.log().producers(), marker))
+                        ring, partition, () -> check(partition.log().appender().producers(), marker))
                 .thenCompose(error -> error.isNone()
                         ? groups.endTransaction(partition.number(), marker)
                         : CompletableFuture.completedFuture(error));

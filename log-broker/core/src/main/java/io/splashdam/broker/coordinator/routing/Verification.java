@@ -41,7 +41,7 @@ public final class Verification {
         if (!isStillOpen(partition)) {
             return ErrorCode.CONCURRENT_TRANSACTIONS;
         }
-        ProducerStates producers = partition.log().producers();
+        ProducerStates producers = partition.log().appender().producers();
         if (producers.coordinatorEpoch(producerId) > coordinatorEpoch) {
             // The answer came from a coordinator that has been replaced. Its successor may have ended the transaction.
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;

@@ -72,7 +72,7 @@ public final class LogCleaner {
     /** Stores up to which offset the log has been cleaned. */
     public void finished(LogCleaning cleaning) throws IOException {
         PartitionLog log = cleaning.log();
-        if (cleaning.isComplete() && !log.isDeleted() && log.truncations() == cleaning.truncations()) {
+        if (cleaning.isComplete() && !log.isDeleted() && log.truncator().count() == cleaning.truncations()) {
             checkpoint.update(log, cleaning.end());
         }
     }

@@ -173,7 +173,7 @@ public final class LogCleaning {
      * Returns whether the log has been deleted, has failed or has been truncated, so that the cleaning must be aborted.
      */
     private boolean mustAbort() {
-        return log.isDeleted() || log.isFailed() || log.truncations() != view.truncations();
+        return log.isDeleted() || log.isFailed() || log.truncator().count() != view.truncations();
     }
 
     // ---------------------------------------------------------------- scan

@@ -87,7 +87,7 @@ public final class DirectorySnapshot implements AutoCloseable {
         long sequence = journal.lastCommitted();
         List<CheckpointEntry> entries = new ArrayList<>();
         for (LogState each : samples) {
-            if (each.log().checkpointOffset() < each.end().offset()) {
+            if (each.log().coverage().checkpointOffset() < each.end().offset()) {
                 throw new IOException("the disk did not take the checkpoint of " + each.log());
             }
             link(each, target);

@@ -377,7 +377,8 @@ public final class LogDirectory implements AutoCloseable {
         try {
             if (isRecovered && !isFailed()) {
                 checkpointer.close();
-                isClosedCleanly = logs.values().stream().allMatch(each -> each.checkpointOffset() == each.endOffset());
+                isClosedCleanly =
+                        logs.values().stream().allMatch(each -> each.coverage().checkpointOffset() == each.endOffset());
             }
         } finally {
             for (PartitionLog each : logs.values()) {

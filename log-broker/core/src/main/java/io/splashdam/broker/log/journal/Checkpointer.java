@@ -238,7 +238,7 @@ public final class Checkpointer implements LogCheckpoint {
      */
     private void writeOptionalFiles(PartitionLog next) {
         try {
-            next.writeOptionalFiles();
+            next.flusher().writeOptionalFiles();
         } catch (IOException e) {
             writeOutage.begin("the indexes of " + next, e);
         }
@@ -371,14 +371,14 @@ public final class Checkpointer implements LogCheckpoint {
 
     private CheckpointEntry prepare(PartitionLog truncated, Truncation cut, long sequence) throws IOException {
         truncated.coverage().uncoverFrom(cut.end().offset());
-        truncated.writeBeforeCheckpoint();
+        truncated.flusher().writeBeforeCheckpoint();
         cleanerCheckpoint.onTruncate(truncated, cut.end().offset());
-        truncated.force(truncated.end());
-        return CheckpointEntry.of(truncated, sequence, cut.startOffset(), truncated.beforeAtomic(cut.end()));
+        truncated.flusher().force(truncated.end());
+        return CheckpointEntry.of(truncated, sequence, cut.startOffset(), truncated.coverage().beforeAtomic(cut.end()));
     }
 
     private void finish(PartitionLog truncated, Truncation cut) throws IOException {
-        if (truncated.checkpointOffset() < cut.end().offset()) {
+        if (truncated.coverage().checkpointOffset() < cut.end().offset()) {
             noteDirty(truncated);
         }
         if (cut.startOffset() < truncated.startOffset()) {
@@ -506,7 +506,7 @@ public final class Checkpointer implements LogCheckpoint {
 
     /** Returns whether the checkpoint on the disk covers all records below {@code offset}. */
     public boolean covers(PartitionLog log, long offset) {
-        return durabilitySteps.isCovered(log.checkpointOffset(), offset);
+        return durabilitySteps.isCovered(log.coverage().checkpointOffset(), offset);
     }
 
     /**
@@ -529,7 +529,7 @@ public final class Checkpointer implements LogCheckpoint {
         if (isKeepingFiles
                 || cleanedLog.isDeleted()
                 || cleanedLog.isFailed()
-                || cleanedLog.truncations() != truncations) {
+                || cleanedLog.truncator().count() != truncations) {
             return false;
         }
         if (old[old.length - 1].baseOffset() >= checkpointedSegmentBase(cleanedLog)
@@ -579,7 +579,7 @@ public final class Checkpointer implements LogCheckpoint {
         boolean isClean = all.stream().noneMatch(PartitionLog::isFailed);
         if (isClean) {
             for (PartitionLog next : all) {
-                next.writeIndexesAndSnapshots();
+                next.appender().writeIndexesAndSnapshots();
             }
         }
         List<PartitionLog> due = takeDue(true);

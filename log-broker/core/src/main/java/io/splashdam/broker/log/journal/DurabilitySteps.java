@@ -18,10 +18,11 @@ public interface DurabilitySteps {
      * everything that is written during the call.
      */
     default LogEnd force(PartitionLog log) throws IOException {
-        LogEnd sampled = log.checkpointableEnd();
+        // The end is read first: an atomic append is in the queue before the end includes it.
+        LogEnd sampled = log.coverage().beforeAtomic(log.end());
         // Written after the end was read, so that all leader epochs and aborted transactions below it are included.
-        log.writeBeforeCheckpoint();
-        log.force(sampled);
+        log.flusher().writeBeforeCheckpoint();
+        log.flusher().force(sampled);
         return sampled;
     }
 

@@ -256,7 +256,7 @@ public final class Journal implements AutoCloseable {
     private static void noteAtomicCommitted(List<WrittenBatches> group) {
         for (int i = 0; i < group.size(); i++) {
             if (group.get(i).isAtomic()) {
-                group.get(i).log().noteAtomicCommitted();
+                group.get(i).log().coverage().noteAtomicCommitted();
             }
         }
     }
@@ -357,7 +357,7 @@ public final class Journal implements AutoCloseable {
                 referencedBytes += part.bytes();
                 if (!segmentsToForce.contains(part.segment())) {
                     segmentsToForce.add(part.segment());
-                    pendingForces.add(() -> part.log().force(part.segment()));
+                    pendingForces.add(() -> part.log().flusher().force(part.segment()));
                 }
             }
         }

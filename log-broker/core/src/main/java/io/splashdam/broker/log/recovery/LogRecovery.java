@@ -451,9 +451,9 @@ final class LogRecovery {
             if (!log.epochs().areSame(keptEpochs)) {
                 log.epochs().markNew();
             }
-            log.writeBeforeCheckpoint();
-            log.markNewNames();
-            log.force(end);
+            log.flusher().writeBeforeCheckpoint();
+            log.flusher().markNewNames();
+            log.flusher().force(end);
         }
         return log;
     }

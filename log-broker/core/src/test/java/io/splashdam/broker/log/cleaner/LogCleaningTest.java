@@ -60,7 +60,7 @@ class LogCleaningTest {
         LogCleaning cleaning = cleaner.begin(
                 logFixture.log,
                 part,
-                logFixture.log.cleaningSnapshot(),
+                logFixture.log.appender().cleaningSnapshot(),
                 MEMORY,
                 LogCleaning.Throttle.UNLIMITED,
                 NOW_MS);
@@ -192,14 +192,14 @@ class LogCleaningTest {
         LogCleaning cleaning = cleaner.begin(
                 logFixture.log,
                 part,
-                logFixture.log.cleaningSnapshot(),
+                logFixture.log.appender().cleaningSnapshot(),
                 MEMORY,
                 LogCleaning.Throttle.UNLIMITED,
                 NOW_MS);
         cleaning.step();
         cleaning.step();
 
-        logFixture.log.truncateTo(290);
+        logFixture.log.truncator().truncateTo(290);
 
         while (cleaning.step()) {
             // No segment is replaced any more.
@@ -227,8 +227,8 @@ class LogCleaningTest {
                         baseOffset + readable.record().offset());
             }
             assertThat(readable.damage()).as("%s", damage).isNotNull();
-            logFixture.log.stage(batch, 3, 1000);
-            logFixture.commit(logFixture.log.writeStaged(1000));
+            logFixture.log.appender().stage(batch, 3, 1000);
+            logFixture.commit(logFixture.log.appender().writeStaged(1000));
         }
         logFixture.append(1, 5000, 1000);
         long activeBase = logFixture.log.end().segment().baseOffset();

@@ -238,8 +238,8 @@ class DamageTest {
     void damagedProducerSnapshotsAreRebuilt() throws IOException {
         LogFixture logFixture = open(LogFixture.FSYNC);
         for (int i = 0; i < 40; i++) {
-            logFixture.log.stage(Batches.of(2, 100, 1000 + i, 7, i * 2), 3, 1000);
-            logFixture.commit(logFixture.log.writeStaged(1000));
+            logFixture.log.appender().stage(Batches.of(2, 100, 1000 + i, 7, i * 2), 3, 1000);
+            logFixture.commit(logFixture.log.appender().writeStaged(1000));
         }
         logFixture.directory.close();
         for (Path snapshot : LogCorrupter.files(root, ".snapshot")) {
@@ -248,8 +248,9 @@ class DamageTest {
 
         LogFixture again = open(LogFixture.FSYNC);
 
-        assertThat(again.log.producers()).isEqualTo(logFixture.log.producers());
-        assertThat(again.log.producers().producerCount()).isEqualTo(1);
+        assertThat(again.log.appender().producers())
+                .isEqualTo(logFixture.log.appender().producers());
+        assertThat(again.log.appender().producers().producerCount()).isEqualTo(1);
         again.directory.close();
     }
 }

@@ -38,7 +38,7 @@ class DirectorySnapshotTest {
                 DirectorySnapshot snapshot = original.directory.snapshot()) {
             snapshot.take();
             original.append(3, 100, 5000);
-            original.log.advanceStartOffset(200);
+            original.log.retention().advanceStartOffset(200);
             copy(snapshot);
         }
 
@@ -82,7 +82,7 @@ class DirectorySnapshotTest {
         LogCleaning cleaning = cleaner.begin(
                 fixture.log,
                 cleaner.cleanablePart(fixture.log, fixture.log.endOffset(), NOW_MS),
-                fixture.log.cleaningSnapshot(),
+                fixture.log.appender().cleaningSnapshot(),
                 new CleanerConfig(1 << 20, 4096),
                 LogCleaning.Throttle.UNLIMITED,
                 NOW_MS);

@@ -32,17 +32,17 @@ class FaultTest {
     void aWriteThatFailsOnAFullDiskRestoresOffsetsAndProducers() throws Exception {
         LogFixture logFixture = new LogFixture(disk, LogFixture.FSYNC);
         logFixture.append(2, 100, 1000);
-        ProducerStates before =
-                ProducerStates.fromSnapshot(logFixture.log.producers().snapshot());
+        ProducerStates before = ProducerStates.fromSnapshot(
+                logFixture.log.appender().producers().snapshot());
         disk.failSometimes(1000, 0);
 
-        logFixture.log.stage(Batches.of(3, 100, 1001, 9, 0), 3, 1001);
-        assertThatThrownBy(() -> logFixture.log.writeStaged(1001)).isInstanceOf(IOException.class);
+        logFixture.log.appender().stage(Batches.of(3, 100, 1001, 9, 0), 3, 1001);
+        assertThatThrownBy(() -> logFixture.log.appender().writeStaged(1001)).isInstanceOf(IOException.class);
         disk.failSometimes(0, 0);
 
-        assertThat(logFixture.log.producers()).isEqualTo(before);
+        assertThat(logFixture.log.appender().producers()).isEqualTo(before);
         assertThat(logFixture.log.endOffset()).isEqualTo(2);
-        assertThat(logFixture.log.stagedBytes()).isZero();
+        assertThat(logFixture.log.appender().stagedBytes()).isZero();
         assertThat(logFixture.append(1, 50, 1002).baseOffset()).isEqualTo(2);
         assertThat(logFixture.readAll()).isEqualTo(3);
     }
@@ -93,8 +93,8 @@ class FaultTest {
         PartitionLog other =
                 logFixture.directory.create(new TopicIdPartition(new java.util.UUID(5, 6), "u", 0), LogFixture.FSYNC);
         for (int i = 0; i < 1000 && !logFixture.directory.isFailed(); i++) {
-            other.stage(Batches.of(1, 5000, 1000), 0, 1000);
-            WrittenBatches writtenBatches = other.writeStaged(1000);
+            other.appender().stage(Batches.of(1, 5000, 1000), 0, 1000);
+            WrittenBatches writtenBatches = other.appender().writeStaged(1000);
             if (logFixture.directory.journal().hasSpaceFor(List.of(writtenBatches))) {
                 logFixture.directory.journal().commit(List.of(writtenBatches));
             } else {

@@ -31,8 +31,8 @@ public final class FaultyLog {
         return LogDirectory.open(disk, config, clock, random, new DurabilitySteps() {
             @Override
             public LogEnd force(PartitionLog log) throws IOException {
-                log.writeBeforeCheckpoint();
-                log.force(log.end());
+                log.flusher().writeBeforeCheckpoint();
+                log.flusher().force(log.end());
                 return log.end();
             }
         });
@@ -45,8 +45,8 @@ public final class FaultyLog {
             @Override
             public LogEnd force(PartitionLog log) throws IOException {
                 LogEnd written = log.end();
-                log.writeBeforeCheckpoint();
-                log.force(written);
+                log.flusher().writeBeforeCheckpoint();
+                log.flusher().force(written);
                 return written;
             }
         });

@@ -47,8 +47,8 @@ class FewDescriptorsTest {
 
     private static void append(LogDirectory directory, int partition, int bytes) throws IOException {
         PartitionLog log = directory.log(TOPIC, partition);
-        log.stage(Batches.of(1, bytes, 1000), 3, 1000);
-        List<WrittenBatches> group = List.of(log.writeStaged(1000));
+        log.appender().stage(Batches.of(1, bytes, 1000), 3, 1000);
+        List<WrittenBatches> group = List.of(log.appender().writeStaged(1000));
         if (log.config().durability() == Durability.FSYNC) {
             while (!directory.journal().hasSpaceFor(group)) {
                 directory.checkpointer().checkpointNow();

@@ -74,8 +74,8 @@ class LogDirectoryTest {
 
     static WrittenBatches append(LogDirectory directory, PartitionLog log, int count, int valueBytes, long timestampMs)
             throws IOException {
-        log.stage(Batches.of(count, valueBytes, timestampMs), 3, timestampMs);
-        WrittenBatches writtenBatches = log.writeStaged(timestampMs);
+        log.appender().stage(Batches.of(count, valueBytes, timestampMs), 3, timestampMs);
+        WrittenBatches writtenBatches = log.appender().writeStaged(timestampMs);
         if (log.config().durability() == Durability.FSYNC) {
             while (!directory.journal().hasSpaceFor(List.of(writtenBatches))) {
                 directory.checkpointer().checkpointNow();
@@ -129,7 +129,7 @@ class LogDirectoryTest {
             assertThat(report.isClean()).isTrue();
             assertThat(report.truncatedBytes()).isZero();
             assertThat(readAll(log(again))).isEqualTo(600);
-            assertThat(log(again).latestEpoch()).isEqualTo(3);
+            assertThat(log(again).epochs().latest()).isEqualTo(3);
             append(again, log(again), 2, 10, 5000);
             assertThat(readAll(log(again))).isEqualTo(602);
             again.close();
@@ -198,7 +198,7 @@ class LogDirectoryTest {
         LogDirectory directory = recovered(disk, FSYNC);
         appendMuch(directory);
         PartitionLog log = log(directory);
-        log.truncateTo(100);
+        log.truncator().truncateTo(100);
         assertThat(log.endOffset()).isBetween(95L, 100L);
         long end = log.endOffset();
         assertThat(readAll(log)).isEqualTo(end);

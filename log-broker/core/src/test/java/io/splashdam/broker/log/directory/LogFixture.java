@@ -54,8 +54,8 @@ public final class LogFixture {
     }
 
     public WrittenBatches write(int count, int valueBytes, long timestampMs) throws IOException {
-        log.stage(Batches.of(count, valueBytes, timestampMs), 3, timestampMs);
-        return log.writeStaged(timestampMs);
+        log.appender().stage(Batches.of(count, valueBytes, timestampMs), 3, timestampMs);
+        return log.appender().writeStaged(timestampMs);
     }
 
     public WrittenBatches commit(WrittenBatches writtenBatches) throws IOException {

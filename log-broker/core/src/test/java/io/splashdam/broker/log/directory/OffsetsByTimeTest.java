@@ -51,11 +51,11 @@ class OffsetsByTimeTest {
 
         assertThat(logFixture.log.maxTimestamp(Long.MAX_VALUE)).isEqualTo(new TimestampedOffset(9_002, 5, EPOCH));
         assertThat(logFixture.log.maxTimestamp(3)).isEqualTo(new TimestampedOffset(1_002, 2, EPOCH));
-        logFixture.log.advanceStartOffset(5);
+        logFixture.log.retention().advanceStartOffset(5);
         assertThat(logFixture.log.maxTimestamp(Long.MAX_VALUE)).isEqualTo(new TimestampedOffset(9_002, 5, EPOCH));
-        logFixture.log.advanceStartOffset(6);
+        logFixture.log.retention().advanceStartOffset(6);
         assertThat(logFixture.log.maxTimestamp(Long.MAX_VALUE)).isEqualTo(new TimestampedOffset(5_002, 8, EPOCH));
-        logFixture.log.advanceStartOffset(9);
+        logFixture.log.retention().advanceStartOffset(9);
         assertThat(logFixture.log.maxTimestamp(Long.MAX_VALUE)).isNull();
         logFixture.directory.close();
     }
@@ -72,7 +72,10 @@ class OffsetsByTimeTest {
             switch (random.nextInt(20)) {
                 case 0 -> {
                     long end = logFixture.log.endOffset();
-                    logFixture.log.advanceStartOffset(end - random.nextLong(end - logFixture.log.startOffset() + 1));
+                    logFixture
+                            .log
+                            .retention()
+                            .advanceStartOffset(end - random.nextLong(end - logFixture.log.startOffset() + 1));
                 }
                 case 1 -> clean(logFixture);
                 case 2 -> {
@@ -152,7 +155,7 @@ class OffsetsByTimeTest {
         LogCleaning cleaning = cleaner.begin(
                 logFixture.log,
                 part,
-                logFixture.log.cleaningSnapshot(),
+                logFixture.log.appender().cleaningSnapshot(),
                 memory,
                 LogCleaning.Throttle.UNLIMITED,
                 2_000_000);

@@ -70,8 +70,8 @@ class JournalTest {
         for (int round = 0; round < 30; round++) {
             List<WrittenBatches> group = new ArrayList<>();
             for (PartitionLog log : directory.logs()) {
-                log.stage(Batches.of(1 + round % 3, 50 + round * 100, 1000), 0, 1000);
-                group.add(log.writeStaged(1000));
+                log.appender().stage(Batches.of(1 + round % 3, 50 + round * 100, 1000), 0, 1000);
+                group.add(log.appender().writeStaged(1000));
             }
             while (!directory.journal().hasSpaceFor(group)) {
                 directory.checkpointer().checkpointNow();
@@ -114,8 +114,8 @@ class JournalTest {
         PartitionLog other =
                 logFixture.directory.create(new TopicIdPartition(new UUID(5, 6), "u", 0), LogFixture.FSYNC);
         for (int i = 0; i < 500; i++) {
-            other.stage(Batches.of(1, 5000, 1000), 0, 1000);
-            WrittenBatches next = other.writeStaged(1000);
+            other.appender().stage(Batches.of(1, 5000, 1000), 0, 1000);
+            WrittenBatches next = other.appender().writeStaged(1000);
             for (int round = 0; round < 3 && !logFixture.directory.journal().hasSpaceFor(List.of(next)); round++) {
                 logFixture.directory.checkpointer().doWork(1000);
             }
@@ -140,14 +140,16 @@ class JournalTest {
         for (int i = 0; i < 5; i++) {
             ByteBuffer batch = Batches.of(1, 10, i);
             new BatchView().wrap(batch, 0).stampTransaction(7, (short) 0, i);
-            logFixture.log.stage(batch, 0, nowMs);
-            logFixture.log.stage(new EndTransactionMarker(true, 0).toBatch(7, (short) 0, nowMs), 0, nowMs);
-            logFixture.commit(logFixture.log.writeStaged(nowMs));
+            logFixture.log.appender().stage(batch, 0, nowMs);
+            logFixture.log.appender().stage(new EndTransactionMarker(true, 0).toBatch(7, (short) 0, nowMs), 0, nowMs);
+            logFixture.commit(logFixture.log.appender().writeStaged(nowMs));
         }
-        assertThat(logFixture.log.segmentCount()).isEqualTo(1);
-        logFixture.log.stage(Batches.of(1, 10, nowMs), 0, nowMs);
-        logFixture.log.writeStaged(nowMs);
-        assertThat(logFixture.log.segmentCount()).as("rolled by record time").isEqualTo(2);
+        assertThat(logFixture.log.segments().all().length).isEqualTo(1);
+        logFixture.log.appender().stage(Batches.of(1, 10, nowMs), 0, nowMs);
+        logFixture.log.appender().writeStaged(nowMs);
+        assertThat(logFixture.log.segments().all().length)
+                .as("rolled by record time")
+                .isEqualTo(2);
         logFixture.kill();
     }
 
@@ -162,8 +164,8 @@ class JournalTest {
         directory.recover(expected, deleted -> false);
         for (int round = 0; round < 3; round++) {
             for (PartitionLog log : directory.logs()) {
-                log.stage(Batches.of(10, 300, 1000), 0, 1000);
-                log.writeStaged(1000);
+                log.appender().stage(Batches.of(10, 300, 1000), 0, 1000);
+                log.appender().writeStaged(1000);
             }
             directory.checkpointer().checkpointNow();
             for (PartitionLog log : directory.logs()) {

@@ -65,8 +65,9 @@ class TransactionIndexTest {
         ByteBuffer batch = isEnd
                 ? new EndTransactionMarker(!isAbort, 0).toBatch(producer, (short) 0, 1_000)
                 : data(producer, random);
-        logFixture.log.stage(batch, 3, 1_000);
-        WrittenBatches writtenBatches = logFixture.commit(logFixture.log.writeStaged(1_000));
+        logFixture.log.appender().stage(batch, 3, 1_000);
+        WrittenBatches writtenBatches =
+                logFixture.commit(logFixture.log.appender().writeStaged(1_000));
         if (!isEnd) {
             open.putIfAbsent(producer, writtenBatches.baseOffset());
             return;

@@ -39,7 +39,8 @@ final class ReplicaObserver {
             return new Checked(
                     replica,
                     partition,
-                    ((long) replica.log().truncations() << 32) + replica.log().cleanedTo(),
+                    ((long) replica.log().truncator().count() << 32)
+                            + replica.log().cleanedTo(),
                     replica.startOffset(),
                     replica.highWatermark(),
                     replica.lastStableOffset(),

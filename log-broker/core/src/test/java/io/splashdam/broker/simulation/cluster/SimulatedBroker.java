@@ -115,7 +115,7 @@ final class SimulatedBroker {
     /** Advances the log start offset like the server's DeleteRecords API. */
     void deleteRecords(Partition leader, long offset) {
         ring.run(nowMs -> {
-            if (!leader.isClosed() && leader.log().advanceStartOffset(offset)) {
+            if (!leader.isClosed() && leader.log().retention().advanceStartOffset(offset)) {
                 time.count("records deleted", leader + " below " + offset);
             }
         });

@@ -27,8 +27,9 @@ final class SimulatedCleaner {
 
     void step() throws IOException {
         List<Partition> candidates = broker.partitions.all();
-        candidates.removeIf(each ->
-                each.isClosed() || !each.log().config().compact() || each.log().stagedBytes() > 0);
+        candidates.removeIf(each -> each.isClosed()
+                || !each.log().config().compact()
+                || each.log().appender().stagedBytes() > 0);
         if (isCleaning || candidates.isEmpty()) {
             return;
         }
@@ -36,11 +37,16 @@ final class SimulatedCleaner {
         PartitionLog log = partition.log();
         LogCleaner cleaner = broker.directory.cleaner();
         CleanablePart part = cleaner.cleanablePart(log, partition.lastStableOffset(), clock.millis());
-        if (part.from() < part.to() && partition.isCommitted(log.cleaningSnapshot())) {
+        if (part.from() < part.to() && partition.isCommitted(log.appender().cleaningSnapshot())) {
             proceed(
                     partition,
                     cleaner.begin(
-                            log, part, log.cleaningSnapshot(), MEMORY, LogCleaning.Throttle.UNLIMITED, clock.millis()));
+                            log,
+                            part,
+                            log.appender().cleaningSnapshot(),
+                            MEMORY,
+                            LogCleaning.Throttle.UNLIMITED,
+                            clock.millis()));
         }
     }
 

@@ -1,0 +1,86 @@
+package io.splashdam.broker.log;
+
+import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.log.disk.DirectoryEntries;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.segment.LogEnd;
+import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.Segments;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+
+/** Brings the files of a log to the disk. May be called by any thread. */
+public final class LogFlusher {
+    private final String directory;
+    private final DirectoryEntries directoryEntries;
+    private final Segments segments;
+    private final LeaderEpochsFile epochs;
+    private final ProducerSnapshots producerSnapshots;
+
+    LogFlusher(
+            Disk disk,
+            String directory,
+            Segments segments,
+            LeaderEpochsFile epochs,
+            ProducerSnapshots producerSnapshots) {
+        this.directory = directory;
+        this.directoryEntries = new DirectoryEntries(disk, directory);
+        this.segments = segments;
+        this.epochs = epochs;
+        this.producerSnapshots = producerSnapshots;
+    }
+
+    /**
+     * Forces all data and file names up to {@code sampled} to the disk. A failure is final: the force must not be
+     * repeated.
+     */
+    public void force(LogEnd sampled) throws IOException {
+        for (Segment segment : segments.all()) {
+            if (segment.baseOffset() <= sampled.segment().baseOffset()) {
+                segment.file().force();
+            }
+        }
+        directoryEntries.force();
+    }
+
+    /**
+     * Forces one segment and the names of new files. Used for journal entries that refer to the segment instead of
+     * containing the batches.
+     */
+    public void force(Segment segment) throws IOException {
+        segment.file().force();
+        directoryEntries.force();
+    }
+
+    /** Writes the indexes and producer snapshots, which make the next start faster but are not required. */
+    public void writeOptionalFiles() throws IOException {
+        for (Segment segment : segments.all()) {
+            segment.writeIndexes(false);
+        }
+        producerSnapshots.force();
+    }
+
+    /**
+     * Writes the leader epochs and aborted transactions. This must be done before a checkpoint, because the next start
+     * searches for them only above it.
+     *
+     * @throws FileSystemException if the disk is full, for example. The write can be repeated
+     */
+    public void writeBeforeCheckpoint() throws FileSystemException {
+        try {
+            epochs.writeIfNew();
+            for (Segment segment : segments.all()) {
+                if (segment.transactions().write()) {
+                    directoryEntries.markDirty();
+                }
+            }
+        } catch (IOException e) {
+            throw new FileSystemException(directory, null, FailureText.of(e));
+        }
+    }
+
+    /** Reports that files were created whose names have not been forced to the disk. */
+    public void markNewNames() {
+        directoryEntries.markDirty();
+    }
+}

@@ -1,0 +1,107 @@
+package io.splashdam.broker.log;
+
+import io.splashdam.broker.log.segment.LogEnd;
+import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.log.segment.Segments;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Removes records from the start of a log. Called by the append thread. {@link Retention} has the rules. */
+public final class LogRetention {
+    private final PartitionLog log;
+    private final LogServices services;
+
+    LogRetention(PartitionLog log, LogServices services) {
+        this.log = log;
+        this.services = services;
+    }
+
+    /**
+     * Advances the log start offset. Returns false if it is already at or above {@code offset}. Segments below it are
+     * deleted after the next checkpoint.
+     */
+    public boolean advanceStartOffset(long offset) {
+        if (offset <= log.startOffset()) {
+            return false;
+        }
+        if (offset > log.endOffset()) {
+            throw new IllegalArgumentException("Expected a start offset of " + log.id() + " up to its end "
+                    + log.endOffset() + ", but it was " + offset);
+        }
+        // The leader epochs below the new start are kept until the next start, because the checkpoint on the disk still
+        // has the old one.
+        log.setStartOffset(offset);
+        dropSegmentsBelowStart();
+        services.noteDirty(log);
+        return true;
+    }
+
+    /**
+     * Applies the retention settings and rolls the active segment if it has expired. Deletes only records below both
+     * the high watermark and the checkpoint. Returns the number of bytes that were removed.
+     */
+    public long maintain(long nowMs, long highWatermark) throws IOException {
+        log.requireUsable();
+        if (log.appender().hasStaged()) {
+            return 0;
+        }
+        if (!log.config().delete()) {
+            dropSegmentsBelowStart();
+            return 0;
+        }
+        long removable = Math.min(highWatermark, log.coverage().checkpointOffset());
+        IOException notRolled = rollIfExpired(removable, nowMs);
+        long before = log.sizeBytes();
+        long newStart = Retention.startOffset(retained(nowMs), log.config(), before, removable);
+        if (newStart > log.startOffset()) {
+            advanceStartOffset(newStart);
+        } else {
+            // An earlier advance may have left segments because no checkpoint covered them yet.
+            dropSegmentsBelowStart();
+        }
+        if (notRolled != null) {
+            throw notRolled;
+        }
+        return before - log.sizeBytes();
+    }
+
+    /**
+     * Rolls the active segment if all its records have expired, so that it can be deleted. Returns the exception
+     * instead of throwing it: if the disk is full, deleting the older segments frees space.
+     */
+    private @Nullable IOException rollIfExpired(long removable, long nowMs) throws IOException {
+        LogEnd last = log.end();
+        if (last.position() > 0 && last.offset() <= removable && isExpired(last.segment(), nowMs)) {
+            try {
+                log.appender().roll(nowMs);
+            } catch (IOException e) {
+                return e;
+            }
+        }
+        return null;
+    }
+
+    private boolean isExpired(Segment segment, long nowMs) throws IOException {
+        return log.config().retentionMs() >= 0
+                && nowMs - Retention.timeOf(segment) > log.config().retentionMs();
+    }
+
+    private List<Retention.Candidate> retained(long nowMs) throws IOException {
+        Segment[] all = log.segments().all();
+        List<Retention.Candidate> candidates = new ArrayList<>(all.length - 1);
+        for (int i = 0; i + 1 < all.length; i++) {
+            boolean isExpired = isExpired(all[i], nowMs);
+            candidates.add(new Retention.Candidate(all[i + 1].baseOffset(), all[i].sizeBytes(), isExpired));
+        }
+        return candidates;
+    }
+
+    private void dropSegmentsBelowStart() {
+        for (Segments.Dropped dropped : log.segments()
+                .dropBelow(Math.min(log.startOffset(), log.coverage().checkpointOffset()))) {
+            services.deleteLater(log, dropped.segment(), dropped.endOffset());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.splashdam.broker.log;
+
+import io.splashdam.broker.log.segment.LogEnd;
+import io.splashdam.broker.log.segment.LogReader;
+import io.splashdam.broker.log.segment.Segment;
+import io.splashdam.broker.producer.ProducerStates;
+import java.io.IOException;
+import java.util.Arrays;
+
+/**
+ * Moves the end of a log back, or forward across a gap. Called by the append thread, or by another thread while the
+ * log's partition is closed.
+ */
+public final class LogTruncator {
+    private final PartitionLog log;
+    private final LogServices services;
+    private final ProducerSnapshots producerSnapshots;
+
+    /** Changed only while the checkpointer's lock is held. */
+    private volatile int count;
+
+    LogTruncator(PartitionLog log, LogServices services, ProducerSnapshots producerSnapshots) {
+        this.log = log;
+        this.services = services;
+        this.producerSnapshots = producerSnapshots;
+    }
+
+    /** Returns how often the log has been truncated since it was opened. May be called by any thread. */
+    public int count() {
+        return count;
+    }
+
+    /**
+     * Truncates the log: removes all batches with a record at or above {@code offset}. None of them may be waiting for
+     * its journal entry. Returns when the checkpoint on the disk contains the new log end.
+     */
+    public void truncateTo(long offset) throws IOException {
+        log.appender().discardStaged();
+        if (offset < log.endOffset()) {
+            services.truncate(log, () -> planTruncation(Math.max(offset, log.startOffset())));
+        }
+    }
+
+    /**
+     * Prepares a truncation for {@link LogCheckpoint#truncate}, which writes a checkpoint before it changes the files.
+     * If the new end is below the log start offset, the log starts again there.
+     */
+    public LogCheckpoint.Truncation planTruncation(long offset) throws IOException {
+        Segment[] all = log.segments().all();
+        LogEnd newEnd = LogReader.endBefore(all, log.end(), Math.max(offset, log.startOffset()));
+        if (Math.min(offset, newEnd.offset()) < log.startOffset()) {
+            return planRestart(Math.min(offset, newEnd.offset()));
+        }
+        Segment[] keptSegments = Arrays.copyOf(all, LogReader.segmentOf(all, offset) + 1);
+        return new LogCheckpoint.Truncation(log.startOffset(), newEnd, () -> finishTruncation(keptSegments, newEnd));
+    }
+
+    /** Prepares to replace the whole log by an empty one that starts at {@code offset}. */
+    public LogCheckpoint.Truncation planRestart(long offset) {
+        LogEnd newEnd = inNewSegment(offset);
+        return new LogCheckpoint.Truncation(offset, newEnd, () -> {
+            Segment[] before = log.segments().all();
+            log.segments().keep(new Segment[] {newEnd.segment()});
+            log.setStartOffset(offset);
+            continueAt(newEnd);
+            log.appender().setProducers(new ProducerStates());
+            for (Segment each : before) {
+                services.discard(each);
+            }
+            producerSnapshots.deleteAfter(-1);
+            log.epochs().replace(LeaderEpochs.NONE);
+            services.disk().forceDirectory(log.directory());
+        });
+    }
+
+    /**
+     * Prepares to continue the log at a higher offset, after a gap that is too large for the indexes of one segment.
+     */
+    public LogCheckpoint.Truncation planSkip(long offset) {
+        LogEnd newEnd = inNewSegment(offset);
+        return new LogCheckpoint.Truncation(log.startOffset(), newEnd, () -> {
+            log.end().segment().roll();
+            log.segments().add(newEnd.segment());
+            continueAt(newEnd);
+        });
+    }
+
+    private LogEnd inNewSegment(long offset) {
+        return new LogEnd(offset, Segment.empty(services.files(), log.directory(), offset, services.nowMs(), 0), 0);
+    }
+
+    private void continueAt(LogEnd newEnd) {
+        log.setEnd(newEnd);
+        count++;
+        log.appender().continueAt(newEnd);
+    }
+
+    private void finishTruncation(Segment[] kept, LogEnd newEnd) throws IOException {
+        Segment[] before = log.segments().all();
+        continueAt(newEnd);
+        log.coverage().forgetAtomicFrom(newEnd.offset());
+        log.segments().keep(kept);
+        newEnd.segment().truncate(newEnd.position());
+        newEnd.segment().transactions().truncateTo(newEnd.offset());
+        for (int i = kept.length; i < before.length; i++) {
+            services.discard(before[i]);
+        }
+        producerSnapshots.deleteAfter(newEnd.offset());
+        services.disk().forceDirectory(log.directory());
+        newEnd.segment().file().force();
+        log.epochs().replace(log.epochs().known().truncatedTo(newEnd.offset()));
+        log.appender().setProducers(producerSnapshots.load(kept, newEnd, newEnd.offset()));
+    }
+}
