@@ -7,22 +7,12 @@ import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.OffsetOutOfRangeException;
 import io.splashdam.broker.log.PartitionLog;
-import io.splashdam.broker.log.TimestampType;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.log.segment.TimestampedOffset;
-import io.splashdam.broker.producer.ProducerStates;
-import io.splashdam.broker.producer.SequenceCheck;
-import io.splashdam.broker.producer.UnknownProducers;
-import io.splashdam.broker.record.BatchView;
-import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.replication.ReplicationThrottle;
 import io.splashdam.broker.replication.Watermarks;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -34,38 +24,20 @@ import org.jspecify.annotations.Nullable;
  * Represents a replica of a partition in one role and leader epoch. When either changes, or the log must be truncated,
  * the object is closed and replaced. A request that still holds the old object can therefore not change the log.
  *
- * <p>The append thread calls {@link #admit} and {@link #writeStaged}, and the flush thread calls {@link
- * #onFlushed}. All other methods may be called from any thread, unless their section says otherwise. {@code
- * log end offset ≥ flushed end offset ≥ high watermark ≥ last stable offset ≥ log start offset} always holds.
+ * <p>The append thread uses the {@link #writer}, and the flush thread calls {@link #onFlushed}. All other methods may
+ * be called from any thread, unless their section says otherwise. {@code log end offset ≥ flushed end offset ≥ high
+ * watermark ≥ last stable offset ≥ log start offset} always holds.
  */
 public final class Partition {
     /** The leader epoch in requests that do not name one. */
     private static final int NO_EPOCH = -1;
 
-    private static final SequenceCheck NOT_IN_TRANSACTION = new SequenceCheck.Rejected(
-            ErrorCode.INVALID_TXN_STATE,
-            "The partition is not part of an open transaction of this producer. The transaction has ended, or the "
-                    + "partition was not added to it.");
-
-    /**
-     * The result for a marker without an open transaction. It is acknowledged but not written, so it does not increase
-     * a producer epoch either. A cluster writes such markers, because they fence batches that are still on their way.
-     */
-    private static final SequenceCheck NOTHING_TO_END = new SequenceCheck.Duplicate(-1, -1, -1);
-
     private final PartitionLog log;
+    private final PartitionWriter writer;
     private final int leaderEpoch;
     private final Set<ProgressListener> progressListeners = ConcurrentHashMap.newKeySet();
-    private final BatchView view = new BatchView();
-    private final Admission admission = new Admission();
-    private final UnknownProducers unknownProducers = new UnknownProducers();
 
     private volatile TrafficListener traffic = TrafficListener.NONE;
-
-    /** The epoch by producer id, of each producer with an open transaction. Written by the append thread. */
-    private final Map<Long, Short> openTransactions = new ConcurrentHashMap<>();
-
-    private final List<TransactionStep> stagedTransactions = new ArrayList<>();
 
     private final long epochStartOffset;
     private final Watermarks watermarks;
@@ -75,10 +47,6 @@ public final class Partition {
     private volatile boolean isInSync;
     private volatile boolean wasRead;
     private volatile boolean closed;
-    private boolean isMarkedForWrite;
-
-    /** The effect of a staged batch on its producer's transaction: the batch either continues or ends it. */
-    private record TransactionStep(long producerId, short epoch, boolean isEnd) {}
 
     /** Creates the partition of a single node. All records of a recovered log are durable, so they are committed. */
     public Partition(PartitionLog log, int leaderEpoch) {
@@ -94,8 +62,10 @@ public final class Partition {
         this.log = log;
         this.leaderEpoch = leaderEpoch;
         this.isReplicated = isReplicated;
+        writer = new PartitionWriter(this, log, isReplicated);
         epochStartOffset = log.endOffset();
-        watermarks = new Watermarks(committed, log.endOffset(), log.appender().producers().firstOpenTransactionOffset());
+        watermarks = new Watermarks(
+                committed, log.endOffset(), log.appender().producers().firstOpenTransactionOffset());
         watermarks.advanceTo(log.startOffset());
         this.leadership = leadership.apply(this);
     }
@@ -195,6 +165,11 @@ public final class Partition {
         return log;
     }
 
+    /** Returns the part that appends batches. */
+    public PartitionWriter writer() {
+        return writer;
+    }
+
     /** Returns the name of the topic. */
     public String topic() {
         return log.id().topic();
@@ -240,15 +215,6 @@ public final class Partition {
         return Math.max(watermarks.lastStableOffset(), log.startOffset());
     }
 
-    /**
-     * Returns whether the producer has an open transaction in this partition, judging by the batches that have been
-     * written. The next batch may end it.
-     */
-    public boolean isInTransaction(long producerId, short epoch) {
-        Short open = openTransactions.get(producerId);
-        return open != null && open == epoch;
-    }
-
     /** Returns the first offset that is not visible at this isolation level. */
     public long readableEnd(IsolationLevel isolationLevel) {
         return switch (isolationLevel) {
@@ -256,125 +222,6 @@ public final class Partition {
             case READ_UNCOMMITTED -> highWatermark();
             case FOLLOWER -> flushedEnd();
         };
-    }
-
-    // ---------------------------------------------------------------- append thread
-
-    /**
-     * Checks whether batches may be appended, and stages them if so.
-     *
-     * @param batches whole, validated batches of one producer
-     * @return the result, valid until the next call
-     */
-    public Admission admit(ByteBuffer batches, AppendRule rule, long nowMs) {
-        if (closed || isLeader() == (rule == AppendRule.COPY)) {
-            return admission.rejected(
-                    errorWhenClosed(), isReplicated ? Leadership.NOT_LEADER : "The topic has been deleted.");
-        }
-        if (rule == AppendRule.COPY) {
-            log.appender().stageCopied(batches);
-            return admission.staged(log.endOffset(), -1);
-        }
-        if (leadership != null && leadership.isUnderMinIsr() && rule.requiresAllReplicas()) {
-            return admission.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, leadership.describeUnderMinIsr());
-        }
-        for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
-            view.wrap(batches, at);
-            if (view.hasProducerId()) {
-                SequenceCheck check = check(rule);
-                if (check instanceof SequenceCheck.Duplicate duplicate) {
-                    return admission.duplicate(duplicate.baseOffset(), logAppendTime(duplicate.timestampMs()));
-                }
-                if (check instanceof SequenceCheck.Rejected rejected) {
-                    return admission.rejected(rejected.error(), rejected.message());
-                }
-            }
-        }
-        noteTransactions(batches);
-        return admission.staged(log.appender().stage(batches, leaderEpoch, nowMs), logAppendTime(nowMs));
-    }
-
-    /** Checks the sequence number and transaction of the batch in {@link #view}. */
-    private SequenceCheck check(AppendRule rule) {
-        ProducerStates producers = log.appender().producers();
-        if (view.isControl()) {
-            EndTransactionMarker marker = EndTransactionMarker.of(view);
-            if (marker == null || (!isReplicated && !producers.hasOpenTransaction(view.producerId()))) {
-                return NOTHING_TO_END;
-            }
-            return producers.checkMarker(
-                    view.producerId(), view.producerEpoch(), marker.coordinatorEpoch(), rule == AppendRule.MARKER_V2);
-        }
-        boolean mayStartAnywhere = !view.isTransactional() || rule == AppendRule.VERIFIED;
-        if (isReplicated && mayStartAnywhere && !producers.contains(view.producerId())) {
-            return unknownProducers.check(view.producerId(), view.baseSequence());
-        }
-        SequenceCheck check = producers.check(view, rule == AppendRule.VERIFIED_V2);
-        boolean needsTransaction = view.isTransactional() && !rule.isVerified();
-        return check == SequenceCheck.IN_SEQUENCE
-                        && needsTransaction
-                        && !producers.hasOpenTransaction(view.producerId(), view.producerEpoch())
-                ? NOT_IN_TRANSACTION
-                : check;
-    }
-
-    private void noteTransactions(ByteBuffer batches) {
-        for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
-            view.wrap(batches, at);
-            if (view.isTransactional() && view.hasProducerId()) {
-                stagedTransactions.add(new TransactionStep(view.producerId(), view.producerEpoch(), view.isControl()));
-            }
-        }
-    }
-
-    private long logAppendTime(long timestampMs) {
-        return log.config().timestampType() == TimestampType.LOG_APPEND_TIME ? timestampMs : -1;
-    }
-
-    /**
-     * Marks the partition as having staged batches. Returns true for the first call since the last write, so that the
-     * caller adds it only once to its list of partitions to write.
-     */
-    public boolean markForWrite() {
-        boolean first = !isMarkedForWrite;
-        isMarkedForWrite = true;
-        return first;
-    }
-
-    /** Writes the staged batches to the log. */
-    public WrittenBatches writeStaged(long nowMs) throws IOException {
-        return writeStaged(nowMs, false);
-    }
-
-    /**
-     * Writes the staged batches to the log.
-     *
-     * @param isAtomic whether they are part of an atomic append, valid only together with its journal entry
-     */
-    public WrittenBatches writeStaged(long nowMs, boolean isAtomic) throws IOException {
-        isMarkedForWrite = false;
-        try {
-            WrittenBatches writtenBatches = log.appender().writeStaged(nowMs, isAtomic);
-            stagedTransactions.forEach(this::take);
-            return writtenBatches;
-        } finally {
-            stagedTransactions.clear();
-        }
-    }
-
-    private void take(TransactionStep step) {
-        if (step.isEnd()) {
-            openTransactions.remove(step.producerId());
-        } else {
-            openTransactions.put(step.producerId(), step.epoch());
-        }
-    }
-
-    /** Discards the batches that {@link #admit} has staged since the last write. */
-    public void discardStaged() {
-        isMarkedForWrite = false;
-        stagedTransactions.clear();
-        log.appender().discardStaged();
     }
 
     // ---------------------------------------------------------------- flush thread
@@ -471,7 +318,9 @@ public final class Partition {
     /** Compares the position of a follower with this log, like {@link #checkFetch}. It may also read the log. */
     public FetchCheck checkFollowerFetch(int currentLeaderEpoch, long offset, int lastFetchedEpoch) {
         FetchCheck check = checkFetch(currentLeaderEpoch, offset, lastFetchedEpoch);
-        if (check.isValid() && lastFetchedEpoch >= 0 && lastFetchedEpoch < log.epochs().latest()) {
+        if (check.isValid()
+                && lastFetchedEpoch >= 0
+                && lastFetchedEpoch < log.epochs().latest()) {
             check = checkEarlierEpoch(offset, lastFetchedEpoch);
         }
         return closed ? new FetchCheck(errorWhenClosed(), null) : check;

@@ -2,7 +2,7 @@
  * Replicas of partitions: which batches may be appended, which records are visible, and who waits for new ones.
  *
  * <pre>
- *   append thread ─► admit, writeStaged ─► PartitionLog
+ *   append thread ─► PartitionWriter ─► PartitionLog
  *   flush thread  ─► onFlushed ─► flushed end ─┐
  *   follower      ─► Leadership.onFetch ───────┴─► high watermark ─► purgatory, ProgressListener
  *   any thread    ─► read, up to the high watermark

@@ -95,7 +95,8 @@ final class AppendStage {
         request.setResult(admission.baseOffset(), admission.logAppendTimeMs());
         if (rule.requiresAllReplicas()) {
             // A duplicate waits too, because the original may not be committed yet.
-            request.requireCommit(partition.leadership(), partition.log().appender().stagedEndOffset());
+            request.requireCommit(
+                    partition.leadership(), partition.log().appender().stagedEndOffset());
         }
         switch (admission.status()) {
             case REJECTED -> request.fail(admission.error(), admission.message());
@@ -105,7 +106,7 @@ final class AppendStage {
     }
 
     private void gather(Partition partition, int bytes, RingRequest.OfAppend request) {
-        if (partition.markForWrite()) {
+        if (partition.writer().markForWrite()) {
             touched.add(partition);
         }
         gathered.add(new Gathered(partition, request));
@@ -117,12 +118,12 @@ final class AppendStage {
 
     private Admission admit(Partition partition, ByteBuffer batches, AppendRule rule) {
         try {
-            return partition.admit(batches, rule, nowMs);
+            return partition.writer().admit(batches, rule, nowMs);
         } catch (RuntimeException e) {
             log.error("{}: appends were rejected because of an unexpected error", partition, e);
             Admission refused = Admission.unexpected(e);
             // It is not known which batches were staged before the error, so all of them are dropped.
-            partition.discardStaged();
+            partition.writer().discardStaged();
             touched.remove(partition);
             failAllOf(partition, refused.error(), refused.message());
             return refused;
@@ -194,7 +195,7 @@ final class AppendStage {
     private void write(Partition partition, AppendGroup group) {
         try {
             requireSpace(partition);
-            group.add(partition, partition.writeStaged(nowMs));
+            group.add(partition, partition.writer().writeStaged(nowMs));
         } catch (IOException e) {
             reportFailedWrite(partition, e);
             failAllOf(partition, ErrorCode.KAFKA_STORAGE_ERROR, writeFailure(partition, e));
@@ -205,7 +206,7 @@ final class AppendStage {
         try {
             directory.writeOutage().requireSpace(partition.log().appender().stagedBytes());
         } catch (IOException e) {
-            partition.discardStaged();
+            partition.writer().discardStaged();
             throw e;
         }
     }
@@ -263,7 +264,7 @@ final class AppendStage {
                 return;
             }
             baseOffsets[i] = admission.baseOffset();
-            if (part.partition().markForWrite()) {
+            if (part.partition().writer().markForWrite()) {
                 touched.add(part.partition());
             }
         }
@@ -305,7 +306,7 @@ final class AppendStage {
 
     private void dropStaged() {
         for (Partition partition : touched) {
-            partition.discardStaged();
+            partition.writer().discardStaged();
         }
         touched.clear();
     }
@@ -318,10 +319,11 @@ final class AppendStage {
         for (int i = 0; i < touched.size(); i++) {
             Partition partition = touched.get(i);
             try {
-                group.add(partition, partition.writeStaged(nowMs, isOneEntry));
+                group.add(partition, partition.writer().writeStaged(nowMs, isOneEntry));
             } catch (IOException e) {
                 reportFailedWrite(partition, e);
-                touched.subList(i + 1, touched.size()).forEach(Partition::discardStaged);
+                touched.subList(i + 1, touched.size())
+                        .forEach(rest -> rest.writer().discardStaged());
                 truncateWritten(group);
                 touched.clear();
                 request.fail(ErrorCode.KAFKA_STORAGE_ERROR, writeFailure(partition, e));

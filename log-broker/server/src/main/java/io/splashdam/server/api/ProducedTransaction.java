@@ -79,7 +79,7 @@ final class ProducedTransaction {
     private boolean needsVerification(@Nullable PartitionBatches row) {
         return row != null
                 && headerOf(row).isTransactional()
-                && !row.partition().isInTransaction(producerId, epoch);
+                && !row.partition().writer().isInTransaction(producerId, epoch);
     }
 
     /**

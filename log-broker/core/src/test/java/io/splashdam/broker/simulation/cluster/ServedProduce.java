@@ -56,7 +56,7 @@ final class ServedProduce implements AppendCallback {
         ServedProduce produce =
                 new ServedProduce(partition, history.of(partition.log().id()).committed, request);
         TransactionalWriter writer = request.writer();
-        if (writer == null || partition.isInTransaction(writer.producerId(), writer.epoch())) {
+        if (writer == null || partition.writer().isInTransaction(writer.producerId(), writer.epoch())) {
             produce.append(broker.ring);
         } else {
             broker.coordinators

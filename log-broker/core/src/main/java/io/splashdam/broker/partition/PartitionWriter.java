@@ -1,0 +1,185 @@
+package io.splashdam.broker.partition;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.log.LogAppender;
+import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.TimestampType;
+import io.splashdam.broker.log.WrittenBatches;
+import io.splashdam.broker.producer.ProducerStates;
+import io.splashdam.broker.producer.SequenceCheck;
+import io.splashdam.broker.producer.UnknownProducers;
+import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.EndTransactionMarker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Appends to a partition the batches that its role and the state of their producer allow. Owned by the append thread.
+ */
+public final class PartitionWriter {
+    private static final SequenceCheck NOT_IN_TRANSACTION = new SequenceCheck.Rejected(
+            ErrorCode.INVALID_TXN_STATE,
+            "The partition is not part of an open transaction of this producer. The transaction has ended, or the "
+                    + "partition was not added to it.");
+
+    /**
+     * The result for a marker without an open transaction. It is acknowledged but not written, so it does not increase
+     * a producer epoch either. A cluster writes such markers, because they fence batches that are still on their way.
+     */
+    private static final SequenceCheck NOTHING_TO_END = new SequenceCheck.Duplicate(-1, -1, -1);
+
+    private final Partition partition;
+    private final PartitionLog log;
+    private final LogAppender appender;
+    private final boolean isReplicated;
+    private final BatchView view = new BatchView();
+    private final Admission admission = new Admission();
+    private final UnknownProducers unknownProducers = new UnknownProducers();
+
+    /** The epoch by producer id, of each producer with an open transaction. Written by the append thread. */
+    private final Map<Long, Short> openTransactions = new ConcurrentHashMap<>();
+
+    private final List<TransactionStep> stagedTransactions = new ArrayList<>();
+    private boolean isMarkedForWrite;
+
+    /** The effect of a staged batch on its producer's transaction: the batch either continues or ends it. */
+    private record TransactionStep(long producerId, short epoch, boolean isEnd) {}
+
+    PartitionWriter(Partition partition, PartitionLog log, boolean isReplicated) {
+        this.partition = partition;
+        this.log = log;
+        this.appender = log.appender();
+        this.isReplicated = isReplicated;
+    }
+
+    /**
+     * Checks whether batches may be appended, and stages them if so.
+     *
+     * @param batches whole, validated batches of one producer
+     * @return the result, valid until the next call
+     */
+    public Admission admit(ByteBuffer batches, AppendRule rule, long nowMs) {
+        if (partition.isClosed() || partition.isLeader() == (rule == AppendRule.COPY)) {
+            return admission.rejected(
+                    partition.errorWhenClosed(), isReplicated ? Leadership.NOT_LEADER : "The topic has been deleted.");
+        }
+        if (rule == AppendRule.COPY) {
+            appender.stageCopied(batches);
+            return admission.staged(log.endOffset(), -1);
+        }
+        Leadership leadership = partition.leadership();
+        if (leadership != null && leadership.isUnderMinIsr() && rule.requiresAllReplicas()) {
+            return admission.rejected(ErrorCode.NOT_ENOUGH_REPLICAS, leadership.describeUnderMinIsr());
+        }
+        for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
+            view.wrap(batches, at);
+            if (view.hasProducerId()) {
+                SequenceCheck check = check(rule);
+                if (check instanceof SequenceCheck.Duplicate duplicate) {
+                    return admission.duplicate(duplicate.baseOffset(), logAppendTime(duplicate.timestampMs()));
+                }
+                if (check instanceof SequenceCheck.Rejected rejected) {
+                    return admission.rejected(rejected.error(), rejected.message());
+                }
+            }
+        }
+        noteTransactions(batches);
+        return admission.staged(appender.stage(batches, partition.leaderEpoch(), nowMs), logAppendTime(nowMs));
+    }
+
+    /** Checks the sequence number and transaction of the batch in {@link #view}. */
+    private SequenceCheck check(AppendRule rule) {
+        ProducerStates producers = appender.producers();
+        if (view.isControl()) {
+            EndTransactionMarker marker = EndTransactionMarker.of(view);
+            if (marker == null || (!isReplicated && !producers.hasOpenTransaction(view.producerId()))) {
+                return NOTHING_TO_END;
+            }
+            return producers.checkMarker(
+                    view.producerId(), view.producerEpoch(), marker.coordinatorEpoch(), rule == AppendRule.MARKER_V2);
+        }
+        boolean mayStartAnywhere = !view.isTransactional() || rule == AppendRule.VERIFIED;
+        if (isReplicated && mayStartAnywhere && !producers.contains(view.producerId())) {
+            return unknownProducers.check(view.producerId(), view.baseSequence());
+        }
+        SequenceCheck check = producers.check(view, rule == AppendRule.VERIFIED_V2);
+        boolean needsTransaction = view.isTransactional() && !rule.isVerified();
+        return check == SequenceCheck.IN_SEQUENCE
+                        && needsTransaction
+                        && !producers.hasOpenTransaction(view.producerId(), view.producerEpoch())
+                ? NOT_IN_TRANSACTION
+                : check;
+    }
+
+    private void noteTransactions(ByteBuffer batches) {
+        for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
+            view.wrap(batches, at);
+            if (view.isTransactional() && view.hasProducerId()) {
+                stagedTransactions.add(new TransactionStep(view.producerId(), view.producerEpoch(), view.isControl()));
+            }
+        }
+    }
+
+    private long logAppendTime(long timestampMs) {
+        return log.config().timestampType() == TimestampType.LOG_APPEND_TIME ? timestampMs : -1;
+    }
+
+    /**
+     * Marks the partition as having staged batches. Returns true for the first call since the last write, so that the
+     * caller adds it only once to its list of partitions to write.
+     */
+    public boolean markForWrite() {
+        boolean first = !isMarkedForWrite;
+        isMarkedForWrite = true;
+        return first;
+    }
+
+    /** Writes the staged batches to the log. */
+    public WrittenBatches writeStaged(long nowMs) throws IOException {
+        return writeStaged(nowMs, false);
+    }
+
+    /**
+     * Writes the staged batches to the log.
+     *
+     * @param isAtomic whether they are part of an atomic append, valid only together with its journal entry
+     */
+    public WrittenBatches writeStaged(long nowMs, boolean isAtomic) throws IOException {
+        isMarkedForWrite = false;
+        try {
+            WrittenBatches writtenBatches = appender.writeStaged(nowMs, isAtomic);
+            stagedTransactions.forEach(this::take);
+            return writtenBatches;
+        } finally {
+            stagedTransactions.clear();
+        }
+    }
+
+    private void take(TransactionStep step) {
+        if (step.isEnd()) {
+            openTransactions.remove(step.producerId());
+        } else {
+            openTransactions.put(step.producerId(), step.epoch());
+        }
+    }
+
+    /** Discards the batches that {@link #admit} has staged since the last write. */
+    public void discardStaged() {
+        isMarkedForWrite = false;
+        stagedTransactions.clear();
+        appender.discardStaged();
+    }
+
+    /**
+     * Returns whether the producer has an open transaction in this partition, judging by the batches that have been
+     * written. The next batch may end it. May be called by any thread.
+     */
+    public boolean isInTransaction(long producerId, short epoch) {
+        Short open = openTransactions.get(producerId);
+        return open != null && open == epoch;
+    }
+}
