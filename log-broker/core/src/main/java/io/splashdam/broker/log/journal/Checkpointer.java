@@ -9,13 +9,11 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.disk.OpenFiles;
 import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
-import io.splashdam.broker.log.segment.SegmentSwap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,29 +50,14 @@ public final class Checkpointer implements LogCheckpoint {
     private final WriteOutage writeOutage;
     private volatile CheckpointListener listener = CheckpointListener.NONE;
     private final Queue<PartitionLog> dirty = new ConcurrentLinkedQueue<>();
-    private final Queue<ObsoleteSegment> obsoleteSegments = new ConcurrentLinkedQueue<>();
+    private final ObsoleteSegments obsoleteSegments = new ObsoleteSegments();
 
     // Guarded by this.
     private final Map<CheckpointEntry.Key, CheckpointEntry> entries = new LinkedHashMap<>();
-    private final List<ObsoleteSegment> renamedSegments = new ArrayList<>();
+    private final SegmentReplacer replacer;
     private long generation;
     private long nowMs;
-    private long replacedSegments;
     private boolean isKeepingFiles;
-
-    /** A segment that will be deleted, because it is below the log start offset or has been replaced. */
-    private static final class ObsoleteSegment {
-        final PartitionLog log;
-        final Segment segment;
-        final long nextOffset;
-        long deleteAtMs;
-
-        ObsoleteSegment(PartitionLog log, Segment segment, long nextOffset) {
-            this.nextOffset = nextOffset;
-            this.log = log;
-            this.segment = segment;
-        }
-    }
 
     /** Creates the checkpointer of a data directory. */
     public Checkpointer(
@@ -93,6 +76,7 @@ public final class Checkpointer implements LogCheckpoint {
         this.durabilitySteps = durabilitySteps;
         this.cleanerCheckpoint = cleanerCheckpoint;
         this.writeOutage = writeOutage;
+        this.replacer = new SegmentReplacer(disk, obsoleteSegments, Checkpointer::fail);
     }
 
     /** Sets the checkpoint that recovery has written. */
@@ -119,11 +103,11 @@ public final class Checkpointer implements LogCheckpoint {
 
     /** Returns whether there is no work, neither now nor later, until something is written. */
     public boolean isIdle() {
-        return dirty.isEmpty() && obsoleteSegments.isEmpty() && !hasRenamed() && writeOutage.reason() == null;
+        return dirty.isEmpty() && !obsoleteSegments.hasWaiting() && !hasRenamed() && writeOutage.reason() == null;
     }
 
     private synchronized boolean hasRenamed() {
-        return !renamedSegments.isEmpty();
+        return obsoleteSegments.hasRenamed();
     }
 
     /**
@@ -137,7 +121,7 @@ public final class Checkpointer implements LogCheckpoint {
         synchronized (this) {
             nowMs = newNowMs;
             work += checkpointDirty(false);
-            work += deleteRenamed();
+            work += obsoleteSegments.deleteRenamed(nowMs);
             failIfStuck();
         }
         if (!journal.isShortOfSpace()) {
@@ -300,7 +284,9 @@ public final class Checkpointer implements LogCheckpoint {
         journal.releaseThrough(covered);
         listener.onWritten(nowMs);
         files.trim();
-        renameObsolete();
+        if (!isKeepingFiles) {
+            obsoleteSegments.rename(entries, nowMs);
+        }
     }
 
     /**
@@ -374,7 +360,8 @@ public final class Checkpointer implements LogCheckpoint {
         truncated.flusher().writeBeforeCheckpoint();
         cleanerCheckpoint.onTruncate(truncated, cut.end().offset());
         truncated.flusher().force(truncated.end());
-        return CheckpointEntry.of(truncated, sequence, cut.startOffset(), truncated.coverage().beforeAtomic(cut.end()));
+        return CheckpointEntry.of(
+                truncated, sequence, cut.startOffset(), truncated.coverage().beforeAtomic(cut.end()));
     }
 
     private void finish(PartitionLog truncated, Truncation cut) throws IOException {
@@ -383,12 +370,7 @@ public final class Checkpointer implements LogCheckpoint {
         }
         if (cut.startOffset() < truncated.startOffset()) {
             // New segments may get the names of obsolete ones.
-            for (ObsoleteSegment each : obsoleteSegments) {
-                if (each.log == truncated && obsoleteSegments.remove(each)) {
-                    each.segment.file().closeWhenUnused();
-                    each.segment.deleteFiles();
-                }
-            }
+            obsoleteSegments.deleteWaiting(truncated);
         }
         cut.finish().run();
     }
@@ -446,7 +428,7 @@ public final class Checkpointer implements LogCheckpoint {
      */
     @Override
     public void deleteLater(PartitionLog shortened, Segment segment, long nextOffset) {
-        obsoleteSegments.add(new ObsoleteSegment(shortened, segment, nextOffset));
+        obsoleteSegments.add(shortened, segment, nextOffset);
     }
 
     /**
@@ -454,45 +436,6 @@ public final class Checkpointer implements LogCheckpoint {
      */
     public synchronized void keepFiles(boolean isKeeping) {
         isKeepingFiles = isKeeping;
-    }
-
-    /** Renames the segments that are below the start offset in the checkpoint on the disk. They are deleted later. */
-    private void renameObsolete() throws IOException {
-        if (isKeepingFiles) {
-            return;
-        }
-        for (int count = obsoleteSegments.size(); count > 0; count--) {
-            ObsoleteSegment next = obsoleteSegments.poll();
-            if (next == null) {
-                return;
-            }
-            CheckpointEntry entry = entries.get(CheckpointEntry.Key.of(next.log.id()));
-            if (next.log.isDeleted()) {
-                next.segment.file().closeWhenUnused();
-            } else if (entry == null || entry.startOffset() < next.nextOffset) {
-                obsoleteSegments.add(next);
-            } else {
-                next.segment.renameToDeleted();
-                next.deleteAtMs = nowMs + next.log.config().fileDeleteDelayMs();
-                renamedSegments.add(next);
-            }
-        }
-    }
-
-    private int deleteRenamed() throws IOException {
-        int count = 0;
-        for (Iterator<ObsoleteSegment> all = renamedSegments.iterator(); all.hasNext(); ) {
-            ObsoleteSegment next = all.next();
-            if (next.deleteAtMs <= nowMs || next.log.isDeleted()) {
-                all.remove();
-                next.segment.file().closeWhenUnused();
-                if (!next.log.isDeleted()) {
-                    next.segment.deleteFiles();
-                }
-                count++;
-            }
-        }
-        return count;
     }
 
     /**
@@ -532,45 +475,8 @@ public final class Checkpointer implements LogCheckpoint {
                 || cleanedLog.truncator().count() != truncations) {
             return false;
         }
-        if (old[old.length - 1].baseOffset() >= checkpointedSegmentBase(cleanedLog)
-                || !cleanedLog.segments().beginReplacing(old)) {
-            return false;
-        }
-        List<Long> baseOffsets = new ArrayList<>(old.length);
-        for (Segment segment : old) {
-            baseOffsets.add(segment.baseOffset());
-        }
-        SegmentSwap swap = new SegmentSwap(cleanedLog.directory(), baseOffsets, cleaned.sizeBytes());
-        try {
-            swap.decide(disk);
-        } catch (IOException e) {
-            cleanedLog.segments().abortReplacing();
-            throw e;
-        }
-        try {
-            swap.publish(disk);
-            for (Segment segment : old) {
-                segment.replace(replacedSegments++);
-            }
-            // Without this force, the rename of an old segment could reach the disk after the new one has its name.
-            disk.forceDirectory(cleanedLog.directory());
-            swap.finish(disk);
-        } catch (IOException e) {
-            // Readers still find all segments, but only a restart can complete the swap.
-            fail(cleanedLog, e);
-            throw e;
-        }
-        cleanedLog.segments().finishReplacing(cleaned);
-        for (Segment segment : old) {
-            deleteReplaced(cleanedLog, segment);
-        }
-        return true;
-    }
-
-    private void deleteReplaced(PartitionLog cleanedLog, Segment segment) {
-        ObsoleteSegment replaced = new ObsoleteSegment(cleanedLog, segment, segment.baseOffset());
-        replaced.deleteAtMs = nowMs + cleanedLog.config().fileDeleteDelayMs();
-        renamedSegments.add(replaced);
+        return old[old.length - 1].baseOffset() < checkpointedSegmentBase(cleanedLog)
+                && replacer.replace(cleanedLog, old, cleaned, nowMs);
     }
 
     /** Writes the last checkpoint and marks it as a clean shutdown. Nothing may be written afterwards. */
@@ -584,9 +490,6 @@ public final class Checkpointer implements LogCheckpoint {
         }
         List<PartitionLog> due = takeDue(true);
         checkpoint(due, isClean);
-        for (ObsoleteSegment next : renamedSegments) {
-            next.segment.file().closeWhenUnused();
-            next.segment.deleteFiles();
-        }
+        obsoleteSegments.deleteAllRenamed();
     }
 }
