@@ -16,7 +16,6 @@ import io.splashdam.broker.log.journal.DurabilitySteps;
 import io.splashdam.broker.log.journal.JournalEntry;
 import io.splashdam.broker.log.segment.BatchScanner;
 import io.splashdam.broker.log.segment.LogEnd;
-import io.splashdam.broker.log.segment.LogReader;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.log.segment.SegmentSwap;
 import io.splashdam.broker.record.BatchBuilder;
@@ -24,7 +23,6 @@ import io.splashdam.broker.record.BatchView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +58,6 @@ final class LogRecovery {
     private long endOffset;
     private long segmentBase;
     private int position;
-    private @Nullable LeaderEpochs keptEpochs;
     private long rewrittenBytes;
     private long truncatedBytes;
 
@@ -446,11 +443,11 @@ final class LogRecovery {
         }
         long start = Math.max(startOffset, all[0].baseOffset());
         long abortsKnownTo = isClean ? endOffset : forgetAbortsBeyondCheckpoint(all);
-        PartitionLog log = new PartitionLog(id, config, services, all, end, start, epochs(all, end), abortsKnownTo);
+        EpochRecovery epochRecovery = new EpochRecovery(services, directory, checkpoint);
+        LeaderEpochs epochs = epochRecovery.restore(all, end, isClean);
+        PartitionLog log = new PartitionLog(id, config, services, all, end, start, epochs, abortsKnownTo);
         if (!isClean) {
-            if (!log.epochs().areSame(keptEpochs)) {
-                log.epochs().markNew();
-            }
+            epochRecovery.markIfChanged(log.epochs());
             log.flusher().writeBeforeCheckpoint();
             log.flusher().markNewNames();
             log.flusher().force(end);
@@ -470,48 +467,6 @@ final class LogRecovery {
             }
         }
         return knownTo;
-    }
-
-    private LeaderEpochs epochs(Segment[] all, LogEnd end) throws IOException {
-        LeaderEpochs kept = LeaderEpochs.decode(LogFiles.read(disk, directory + '/' + LeaderEpochs.FILE));
-        keptEpochs = kept;
-        if (isClean && kept != null) {
-            return kept;
-        }
-        if (services.isReplicated() && end.offset() == startOffset) {
-            // The epoch of lost records must not hide a lower one that the log copies next.
-            return LeaderEpochs.NONE;
-        }
-        long from = kept == null || checkpoint == null ? 0 : checkpoint.offset();
-        LeaderEpochs epochs = kept == null ? LeaderEpochs.NONE : kept.truncatedTo(Math.max(end.offset(), 1));
-        for (Segment segment : all) {
-            int limit = LogReader.limitOf(segment, end);
-            boolean isBefore = segment.baseOffset() < segmentBaseOf(from) || limit == 0;
-            if (!isBefore) {
-                epochs = epochsOf(segment, limit, from, epochs);
-            }
-        }
-        return epochs;
-    }
-
-    private long segmentBaseOf(long offset) {
-        Map.Entry<Long, Segment> floor = segments.floorEntry(offset);
-        return floor == null ? 0 : floor.getKey();
-    }
-
-    private static LeaderEpochs epochsOf(Segment segment, int limit, long from, LeaderEpochs known) throws IOException {
-        LeaderEpochs epochs = known;
-        BatchScanner scanner = new BatchScanner(segment.file().pin());
-        try {
-            scanner.open(from <= segment.baseOffset() ? 0 : segment.floorByOffset(from), limit);
-            while (scanner.next()) {
-                BatchView batch = scanner.batch();
-                epochs = epochs.assign(batch.leaderEpoch(), batch.baseOffset());
-            }
-        } finally {
-            segment.file().unpin();
-        }
-        return epochs;
     }
 
     long rewrittenBytes() {
