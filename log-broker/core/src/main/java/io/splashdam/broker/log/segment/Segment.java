@@ -45,17 +45,8 @@ public final class Segment {
     private volatile @Nullable Indexes indexes;
 
     // Guarded by this: indexes are loaded, written and dropped rarely.
-    private int offsetEntriesInFile;
-    private int timeEntriesInFile;
+    private final IndexFiles indexFiles;
     private boolean isReplaced;
-
-    /** The indexes in memory. They are sparse, but the greatest timestamp is exact. */
-    private static final class Indexes {
-        OffsetIndex offsets = new OffsetIndex();
-        TimeIndex times = new TimeIndex();
-        volatile long maxTimestampMs = NO_TIMESTAMP;
-        volatile long maxTimestampOffset = -1;
-    }
 
     private Segment(OpenFiles files, String directory, long baseOffset, int sizeBytes, boolean isNew) {
         this.disk = files.disk();
@@ -63,6 +54,7 @@ public final class Segment {
         this.stem = directory + '/' + LogFiles.name(baseOffset);
         this.transactions = isNew ? TransactionIndex.empty(disk, stem) : TransactionIndex.existing(disk, stem);
         this.file = new PooledFile(files, stem + LogFiles.LOG, this::dropIndexes);
+        this.indexFiles = new IndexFiles(disk, stem, file, baseOffset);
         this.sizeBytes = sizeBytes;
     }
 
@@ -269,15 +261,13 @@ public final class Segment {
     /** Removes the batches from {@code position} on. The segment accepts appends afterwards. */
     public void truncate(int position) throws IOException {
         file.truncate(position);
-        disk.delete(stem + LogFiles.INDEX);
-        disk.delete(stem + LogFiles.TIME_INDEX);
+        indexFiles.delete();
         synchronized (this) {
             sizeBytes = position;
             hasFailedAppend = false;
             isRolled = false;
             indexes = null;
-            offsetEntriesInFile = 0;
-            timeEntriesInFile = 0;
+            indexFiles.resetCounts();
             firstTimestampMs = NO_TIMESTAMP;
         }
     }
@@ -320,12 +310,11 @@ public final class Segment {
 
     private synchronized Indexes load() throws IOException {
         if (indexes == null) {
-            Indexes loaded = fromFiles();
+            Indexes loaded = sizeBytes == 0 || isReplaced ? null : indexFiles.read(sizeBytes);
             int from = 0;
             if (loaded == null) {
                 loaded = new Indexes();
-                offsetEntriesInFile = 0;
-                timeEntriesInFile = 0;
+                indexFiles.resetCounts();
             } else {
                 from = loaded.offsets.count() == 0 ? 0 : loaded.offsets.position(loaded.offsets.count() - 1);
             }
@@ -339,49 +328,10 @@ public final class Segment {
     synchronized void rebuildIndexes(String reason) throws IOException {
         log.warn("Rebuilding the indexes of {}: {}", file.path(), reason);
         if (!isReplaced) {
-            disk.delete(stem + LogFiles.INDEX);
-            disk.delete(stem + LogFiles.TIME_INDEX);
+            indexFiles.delete();
         }
         indexes = null;
         load();
-    }
-
-    private @Nullable Indexes fromFiles() throws IOException {
-        if (sizeBytes == 0 || isReplaced || !disk.exists(stem + LogFiles.INDEX)) {
-            return null;
-        }
-        OffsetIndex offsets = OffsetIndex.decode(LogFiles.read(disk, stem + LogFiles.INDEX), Integer.MAX_VALUE);
-        TimeIndex times = TimeIndex.decode(LogFiles.read(disk, stem + LogFiles.TIME_INDEX));
-        if (offsets == null || times == null) {
-            log.warn("Rebuilding the indexes of {}: their entries are not in ascending order", file.path());
-            return null;
-        }
-        Indexes loaded = new Indexes();
-        loaded.offsets = offsets.upTo(sizeBytes);
-        offsetEntriesInFile = loaded.offsets.count();
-        int last = loaded.offsets.count() - 1;
-        if (last >= 0 && !isBatchAt(loaded.offsets.position(last), baseOffset + loaded.offsets.relativeOffset(last))) {
-            log.warn("Rebuilding the indexes of {}: the last entry does not point to a batch", file.path());
-            return null;
-        }
-        // Time index entries after the last offset index entry are dropped, because the scan of the log file adds them
-        // again.
-        loaded.times = last < 0 ? new TimeIndex() : times.upTo(loaded.offsets.relativeOffset(last));
-        timeEntriesInFile = loaded.times.count();
-        if (loaded.times.count() > 0) {
-            loaded.maxTimestampMs = loaded.times.timestampMs(loaded.times.count() - 1);
-            loaded.maxTimestampOffset = baseOffset + loaded.times.relativeOffset(loaded.times.count() - 1);
-        }
-        return loaded;
-    }
-
-    private boolean isBatchAt(int position, long lastOffset) throws IOException {
-        BatchScanner scanner = new BatchScanner(file.pin(), BatchView.HEADER_BYTES);
-        try {
-            return scanner.open(position, sizeBytes).next() && scanner.batch().lastOffset() == lastOffset;
-        } finally {
-            file.unpin();
-        }
     }
 
     private void scanInto(Indexes loaded, int from) throws IOException {
@@ -430,29 +380,16 @@ public final class Segment {
         int offsetEntries = known.offsets.count();
         int timeEntries = known.times.count();
         boolean isForced = isRolled;
-        boolean isMissing = offsetEntries > offsetEntriesInFile || timeEntries > timeEntriesInFile;
-        if (!isMissing || !all && !isRolled && offsetEntries - offsetEntriesInFile < INDEX_LAG_ENTRIES) {
+        boolean isMissing = offsetEntries > indexFiles.offsetEntries() || timeEntries > indexFiles.timeEntries();
+        if (!isMissing || !all && !isRolled && offsetEntries - indexFiles.offsetEntries() < INDEX_LAG_ENTRIES) {
             return;
         }
-        LogFiles.writeAt(
-                disk,
-                stem + LogFiles.TIME_INDEX,
-                (long) timeEntriesInFile * TimeIndex.ENTRY_BYTES,
-                known.times.encode(timeEntriesInFile, timeEntries),
-                isForced);
-        LogFiles.writeAt(
-                disk,
-                stem + LogFiles.INDEX,
-                (long) offsetEntriesInFile * OffsetIndex.ENTRY_BYTES,
-                known.offsets.encode(offsetEntriesInFile, offsetEntries),
-                isForced);
-        offsetEntriesInFile = offsetEntries;
-        timeEntriesInFile = timeEntries;
+        indexFiles.append(known, offsetEntries, timeEntries, isForced);
     }
 
     private synchronized void dropIndexes() {
         Indexes known = indexes;
-        if (known != null && isRolled && (isReplaced || known.offsets.count() == offsetEntriesInFile)) {
+        if (known != null && isRolled && (isReplaced || known.offsets.count() == indexFiles.offsetEntries())) {
             indexes = null;
         }
         if (isRolled) {
@@ -462,20 +399,7 @@ public final class Segment {
 
     /** Removes the entries for {@code fromPosition} and above from the index files. */
     public void trimIndexFiles(int fromPosition) throws IOException {
-        if (!disk.exists(stem + LogFiles.INDEX)) {
-            return;
-        }
-        OffsetIndex offsets = OffsetIndex.decode(LogFiles.read(disk, stem + LogFiles.INDEX), Integer.MAX_VALUE);
-        TimeIndex times = TimeIndex.decode(LogFiles.read(disk, stem + LogFiles.TIME_INDEX));
-        OffsetIndex kept = offsets == null ? new OffsetIndex() : offsets.upTo(fromPosition);
-        if (times == null || kept.count() == 0) {
-            disk.delete(stem + LogFiles.INDEX);
-            disk.delete(stem + LogFiles.TIME_INDEX);
-            return;
-        }
-        TimeIndex keptTimes = times.upTo(kept.relativeOffset(kept.count() - 1));
-        LogFiles.writeAt(disk, stem + LogFiles.INDEX, 0, kept.encode(0, kept.count()), false);
-        LogFiles.writeAt(disk, stem + LogFiles.TIME_INDEX, 0, keptTimes.encode(0, keptTimes.count()), false);
+        indexFiles.trim(fromPosition);
     }
 
     /** Deletes the files. Threads that are reading the segment can continue, because they keep the log file open. */
@@ -485,8 +409,7 @@ public final class Segment {
             // The other files now belong to the cleaned segment.
             return;
         }
-        disk.delete(stem + LogFiles.INDEX);
-        disk.delete(stem + LogFiles.TIME_INDEX);
+        indexFiles.delete();
         disk.delete(stem + LogFiles.TXN_INDEX);
         disk.delete(stem + LogFiles.SNAPSHOT);
     }
@@ -507,8 +430,7 @@ public final class Segment {
             isReplaced = true;
         }
         file.rename(stem + LogFiles.LOG + '.' + number + LogFiles.DELETED);
-        disk.delete(stem + LogFiles.INDEX);
-        disk.delete(stem + LogFiles.TIME_INDEX);
+        indexFiles.delete();
     }
 
     @Override
