@@ -149,7 +149,7 @@ public final class Broker implements AutoCloseable {
         groupSettings = new GroupConfigChanges(controller, this.config);
         coordinators = closeOnShutdown(createCoordinators(loaded.peers(), random));
         LocalStorage storage = new LocalStorage(directory, partitions, ring, this.config, monitoring.topics());
-        mode.start(storage, image, this::publish, groups()::onTopicDeleted, coordinators);
+        mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
         coordinators.start(this::readClocks);
         Peers peers = loaded.peers();
         clusterClient = peers == null

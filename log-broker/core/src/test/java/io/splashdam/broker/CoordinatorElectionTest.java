@@ -63,7 +63,7 @@ class CoordinatorElectionTest {
     void aResignationFailsWaitingRequestsAndDropsGroupsAndTimers() {
         node.isFollowerFetching = false;
         CompletableFuture<ErrorCode> waiting = commit(7);
-        var listed = node.send(groups.listGroups(Set.of(), Set.of()));
+        var listed = node.send(groups.admin().listGroups(Set.of(), Set.of()));
         assertThat(waiting).isNotDone();
         assertThat(listed).isNotDone();
 

@@ -100,7 +100,7 @@ public final class GroupMetrics implements GroupListener, MetricSource {
                         "Partitions of the group coordinator that were reloaded after an internal error.")
                 .add(monitored.groups().unexpectedErrors());
         long deadlineNs = nanoClock.getAsLong() + WAIT_NS;
-        ListGroupsResponse listed = await(monitored.groups().listGroups(Set.of(), Set.of()), deadlineNs);
+        ListGroupsResponse listed = await(monitored.groups().admin().listGroups(Set.of(), Set.of()), deadlineNs);
         List<ListedGroup> groups = listed == null ? List.of() : listed.groups();
         writeStates(page, groups);
         Family lag = page.gauge(

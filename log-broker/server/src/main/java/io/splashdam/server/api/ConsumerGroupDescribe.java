@@ -40,7 +40,7 @@ final class ConsumerGroupDescribe implements RequestHandler<ConsumerGroupDescrib
             ConsumerGroupDescribeRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groupIds());
-        return context.groups().describeConsumerGroups(ids.allowed()).thenApply(groups -> {
+        return context.groups().admin().describeConsumerGroups(ids.allowed()).thenApply(groups -> {
             ConsumerGroupDescribeResponseData response = new ConsumerGroupDescribeResponseData();
             ids.refused()
                     .forEach(id -> response.groups()

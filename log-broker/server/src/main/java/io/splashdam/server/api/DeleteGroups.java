@@ -32,7 +32,7 @@ final class DeleteGroups implements RequestHandler<DeleteGroupsRequestData> {
         Refusals.Groups ids = Refusals.ofGroups(
                 requestContext.permissions(), AclOperation.DELETE, new LinkedHashSet<>(request.groupsNames()));
         List<String> groups = ids.allowed();
-        return context.groups().deleteGroups(groups).thenApply(errors -> {
+        return context.groups().admin().deleteGroups(groups).thenApply(errors -> {
             DeleteGroupsResponseData response = new DeleteGroupsResponseData();
             for (int i = 0; i < groups.size(); i++) {
                 if (errors.get(i).isNone()) {

@@ -38,7 +38,7 @@ final class DescribeGroups implements RequestHandler<DescribeGroupsRequestData> 
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groups());
         short version = requestContext.version();
         boolean withOperations = request.includeAuthorizedOperations();
-        return context.groups().describeGroups(ids.allowed()).thenApply(groups -> {
+        return context.groups().admin().describeGroups(ids.allowed()).thenApply(groups -> {
             var response = toWire(groups, version, withOperations, permissions);
             ids.refused()
                     .forEach(id -> response.groups()

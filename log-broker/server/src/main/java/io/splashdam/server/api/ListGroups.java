@@ -28,7 +28,7 @@ final class ListGroups implements RequestHandler<ListGroupsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ListGroupsRequestData request, RequestContext requestContext) {
-        return context.groups()
+        return context.groups().admin()
                 .listGroups(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()))
                 .thenApply(response -> toWire(response, requestContext.permissions()));
     }

@@ -63,7 +63,7 @@ final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeR
         Permissions permissions = requestContext.permissions();
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groupIds());
         ids.refused().forEach(id -> response.groups().add(failed(id, ErrorCode.GROUP_AUTHORIZATION_FAILED, null)));
-        return context.groups().describeStreamsGroups(ids.allowed()).thenApply(groups -> {
+        return context.groups().admin().describeStreamsGroups(ids.allowed()).thenApply(groups -> {
             groups.forEach(group -> response.groups().add(describe(group, request, permissions)));
             return response;
         });

@@ -8,6 +8,8 @@
  *                                                         └─► group.classic    the classic protocol
  * </pre>
  *
+ * <p>{@code GroupAdmin} sends the requests that concern several groups to the same runtime.
+ *
  * <p>The records in {@code __consumer_offsets} are identical to those of Kafka. All state is owned by the thread that
  * drives the runtime. Each package in the diagram uses only those below it.
  */

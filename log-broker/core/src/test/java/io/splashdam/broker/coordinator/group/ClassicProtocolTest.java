@@ -320,7 +320,7 @@ class ClassicProtocolTest {
     }
 
     private List<String> listed(Set<String> states, Set<String> types) {
-        return answer(world.send(world.coordinator.listGroups(states, types))).groups().stream()
+        return answer(world.send(world.coordinator.admin().listGroups(states, types))).groups().stream()
                 .map(ListedGroup::groupId)
                 .toList();
     }

@@ -287,7 +287,8 @@ public final class GroupCoordinatorFixture {
     }
 
     GroupDescription describe(String groupId) {
-        return answer(send(coordinator.describeGroups(List.of(groupId)))).get(0);
+        return answer(send(coordinator.admin().describeGroups(List.of(groupId))))
+                .get(0);
     }
 
     /** Creates a stable group with one member. */

@@ -512,8 +512,8 @@ final class GroupSimulation {
                                     random.nextBoolean(),
                                     "wild")),
                             answer -> {});
-                case 5 -> ask(world.coordinator.describeGroups(List.of(groupId, "unknown")), answer -> {});
-                default -> ask(world.coordinator.deleteGroups(List.of(groupId)), answer -> {});
+                case 5 -> ask(world.coordinator.admin().describeGroups(List.of(groupId, "unknown")), answer -> {});
+                default -> ask(world.coordinator.admin().deleteGroups(List.of(groupId)), answer -> {});
             }
         }
     }

@@ -197,7 +197,7 @@ class OffsetsTest {
         for (int i = 0; i < 50; i++) {
             world.commit("g" + i, -1, "", i);
         }
-        assertThat(answer(world.send(world.coordinator.onTopicDeleted("topic"))))
+        assertThat(answer(world.send(world.coordinator.admin().onTopicDeleted("topic"))))
                 .isEqualTo(ErrorCode.NONE);
         assertThat(world.fetch("g7").offset()).isEqualTo(-1);
         assertThat(world.replayed(0).store().contents()).isEmpty();
@@ -215,7 +215,7 @@ class OffsetsTest {
     }
 
     private List<ErrorCode> deleted(String... groups) {
-        return answer(world.send(world.coordinator.deleteGroups(List.of(groups))));
+        return answer(world.send(world.coordinator.admin().deleteGroups(List.of(groups))));
     }
 
     @Test
