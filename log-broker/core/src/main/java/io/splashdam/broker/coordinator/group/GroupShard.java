@@ -14,12 +14,7 @@ import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.TransactionWrite;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroup;
 import io.splashdam.broker.coordinator.group.classic.ClassicGroupState;
-import io.splashdam.broker.coordinator.group.classic.ClassicJoin;
-import io.splashdam.broker.coordinator.group.classic.ClassicLeave;
-import io.splashdam.broker.coordinator.group.classic.ClassicMember;
 import io.splashdam.broker.coordinator.group.classic.ClassicRebalance;
-import io.splashdam.broker.coordinator.group.classic.ClassicSync;
-import io.splashdam.broker.coordinator.group.classic.ClassicTimers;
 import io.splashdam.broker.coordinator.group.classic.ConsumerSubscription;
 import io.splashdam.broker.coordinator.group.classic.GroupMetadataRecords;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
@@ -49,17 +44,14 @@ import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Holds the groups of one partition of {@code __consumer_offsets}. Finds the group for a request, passes the request to
- * the class that handles it, and manages the timers.
+ * Holds the groups of one partition of {@code __consumer_offsets}. Passes each request to the class that handles the
+ * protocol of its group.
  *
  * <p>Pure: it has no clock, file or thread. Owned by the thread that drives the runtime.
  */
@@ -67,24 +59,14 @@ public final class GroupShard implements CoordinatorShard {
     /** The maximum number of groups that one timer call handles, so that requests are not delayed. */
     private static final int MAX_GROUPS_PER_STEP = 256;
 
-    private final GroupConfig config;
     private final GroupMemory.ShardMemory memory;
     private final GroupStore store;
     private final Supplier<ClusterImage> images;
-    private final Map<String, ClassicGroup> groups = new HashMap<>();
-    private final ClassicRebalance classicRebalance;
-    private final ClassicJoin classicJoin;
-    private final ClassicSync classicSync;
-    private final ClassicLeave classicLeave;
     private final OffsetCommitter offsetCommitter;
     private final OffsetExpiry expiry;
+    private final ClassicGroups classics;
     private final ConsumerGroups consumers;
     private final StreamsGroups streams;
-
-    private final PriorityQueue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::atMs));
-
-    /** A timer of a group. It is obsolete if the group's {@link ClassicTimers#wakeUpMs} has another value. */
-    private record WakeUp(long atMs, ClassicGroup group) {}
 
     /**
      * Creates an empty shard.
@@ -100,14 +82,12 @@ public final class GroupShard implements CoordinatorShard {
             GroupListener listener,
             Supplier<ClusterImage> images,
             GroupMemory.ShardMemory memory) {
-        this.config = config;
         this.memory = memory;
         this.images = images;
         this.store = new GroupStore(memory);
-        this.classicRebalance = new ClassicRebalance(config, listener);
-        this.classicJoin = new ClassicJoin(config, maxDecisionBytes, classicRebalance, random, memory);
-        this.classicSync = new ClassicSync(maxDecisionBytes, classicRebalance, memory);
-        this.classicLeave = new ClassicLeave(classicRebalance);
+        ClassicRebalance classicRebalance = new ClassicRebalance(config, listener);
+        this.classics = new ClassicGroups(config, maxDecisionBytes, store, classicRebalance, random, memory);
+        Map<String, ClassicGroup> groups = classics.byId();
         this.offsetCommitter = new OffsetCommitter(config, maxDecisionBytes, classicRebalance);
         this.expiry = new OffsetExpiry(config, listener);
         this.consumers = new ConsumerGroups(
@@ -125,11 +105,11 @@ public final class GroupShard implements CoordinatorShard {
             return;
         }
         if (store.epochGroup(groupId) != null) {
-            removeIfUnused(groupId);
+            classics.removeIfUnused(groupId);
         } else if (store.contains(groupId)) {
-            groups.computeIfAbsent(groupId, this::newGroup);
+            classics.getOrCreate(groupId);
         } else {
-            removeIfUnused(groupId);
+            classics.removeIfUnused(groupId);
         }
     }
 
@@ -137,17 +117,13 @@ public final class GroupShard implements CoordinatorShard {
     public void replayPending(CoordinatorRecord record, long producerId, short epoch, ClockReading now) {
         String groupId = store.replayPending(record, producerId, epoch, now);
         if (groupId != null && store.epochGroup(groupId) == null) {
-            groups.computeIfAbsent(groupId, this::newGroup);
+            classics.getOrCreate(groupId);
         }
     }
 
     @Override
     public void replayEndMarker(long producerId, short epoch, boolean isCommit, ClockReading now) {
-        store.replayEnd(producerId, isCommit).forEach(this::removeIfUnused);
-    }
-
-    private ClassicGroup newGroup(String groupId) {
-        return new ClassicGroup(groupId, memory);
+        store.replayEnd(producerId, isCommit).forEach(classics::removeIfUnused);
     }
 
     @Override
@@ -158,19 +134,7 @@ public final class GroupShard implements CoordinatorShard {
     @Override
     public Decision onLoaded(ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        for (ClassicGroup group : groups.values()) {
-            GroupStore.Stored stored = store.group(group.groupId());
-            if (stored != null) {
-                group.restore(stored.group());
-            }
-            for (ClassicMember classicMember : group.members()) {
-                classicRebalance.renewSession(classicMember, decisionBuilder);
-            }
-            if (group.size() > config.maxSize()) {
-                classicRebalance.start(group, "the group is larger than group.max.size", decisionBuilder);
-            }
-            schedule(group);
-        }
+        classics.onLoaded(decisionBuilder);
         consumers.onLoaded(now);
         streams.onLoaded(now);
         expiry.start(now);
@@ -178,14 +142,6 @@ public final class GroupShard implements CoordinatorShard {
             DeletedTopics.deleteMissedOffsets(store, images.get(), decisionBuilder);
         }
         return decisionBuilder.decision();
-    }
-
-    private void removeIfUnused(String groupId) {
-        ClassicGroup group = groups.get(groupId);
-        boolean isOther = store.epochGroup(groupId) != null;
-        if (group != null && group.isUnused() && (isOther || !store.contains(groupId))) {
-            groups.remove(groupId);
-        }
     }
 
     // ---- members
@@ -210,8 +166,8 @@ public final class GroupShard implements CoordinatorShard {
 
     Decision join(JoinRequest request, PendingRequest<JoinResponse> pendingRequest, ClockReading now) {
         EpochGroup other = store.epochGroup(request.groupId());
-        ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
-        ErrorCode error = classicJoin.check(request);
+        ClassicGroup group = other == null ? classics.get(request.groupId()) : null;
+        ErrorCode error = classics.check(request);
         if (error.isNone() && other != null && !other.isEmpty()) {
             if (!(other instanceof ConsumerGroup consumerGroup)) {
                 return Decision.respond(pendingRequest, JoinResponse.failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ""));
@@ -226,13 +182,11 @@ public final class GroupShard implements CoordinatorShard {
         if (!error.isNone()) {
             return Decision.respond(pendingRequest, JoinResponse.failed(error, request.memberId()));
         }
-        ClassicGroup joined = group == null ? groups.computeIfAbsent(request.groupId(), this::newGroup) : group;
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         if (other != null) {
             other.tombstones().forEach(decisionBuilder::append);
         }
-        classicJoin.join(joined, request, pendingRequest, decisionBuilder);
-        return decided(joined, decisionBuilder);
+        return classics.join(request, pendingRequest, decisionBuilder);
     }
 
     Decision sync(SyncRequest request, PendingRequest<SyncResponse> pendingRequest, ClockReading now) {
@@ -240,13 +194,7 @@ public final class GroupShard implements CoordinatorShard {
         if (other != null) {
             return Decision.respond(pendingRequest, consumers.sync(other, request, new DecisionBuilder(now)));
         }
-        ClassicGroup group = groups.get(request.groupId());
-        if (group == null) {
-            return Decision.respond(pendingRequest, SyncResponse.failed(ErrorCode.UNKNOWN_MEMBER_ID));
-        }
-        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        classicSync.sync(group, request, pendingRequest, decisionBuilder);
-        return decided(group, decisionBuilder);
+        return classics.sync(request, pendingRequest, now);
     }
 
     Decision heartbeat(HeartbeatRequest request, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
@@ -254,23 +202,7 @@ public final class GroupShard implements CoordinatorShard {
         if (other != null) {
             return Decision.respond(pendingRequest, consumers.heartbeat(other, request, new DecisionBuilder(now)));
         }
-        ClassicGroup group = groups.get(request.groupId());
-        ClassicMember classicMember = group == null ? null : group.member(request.memberId());
-        if (group == null) {
-            return Decision.respond(pendingRequest, ErrorCode.UNKNOWN_MEMBER_ID);
-        }
-        ErrorCode error = group.check(request.memberId(), request.groupInstanceId());
-        if (error.isNone() && request.generation() != group.generation()) {
-            error = ErrorCode.ILLEGAL_GENERATION;
-        }
-        if (!error.isNone() || classicMember == null) {
-            return Decision.respond(pendingRequest, error);
-        }
-        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        classicRebalance.renewSession(classicMember, decisionBuilder);
-        wakeUpBy(group, classicMember.sessionDeadlineMs());
-        boolean isRejoining = group.isIn(ClassicGroupState.PREPARING_REBALANCE);
-        return Decision.respond(pendingRequest, isRejoining ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE);
+        return classics.heartbeat(request, pendingRequest, now);
     }
 
     Decision leave(LeaveRequest request, PendingRequest<LeaveResponse> pendingRequest, ClockReading now) {
@@ -280,38 +212,21 @@ public final class GroupShard implements CoordinatorShard {
             decisionBuilder.respond(pendingRequest, consumers.leave(other, request, decisionBuilder));
             return decisionBuilder.decision();
         }
-        ClassicGroup group = groups.get(request.groupId());
-        if (group == null) {
-            return Decision.respond(pendingRequest, ClassicLeave.unknownGroup(request));
-        }
-        DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        decisionBuilder.respond(pendingRequest, classicLeave.leave(group, request, decisionBuilder));
-        return decided(group, decisionBuilder);
-    }
-
-    private Decision decided(ClassicGroup group, DecisionBuilder decisionBuilder) {
-        schedule(group);
-        if (decisionBuilder.recordCount() == 0) {
-            removeIfUnused(group.groupId());
-        }
-        return decisionBuilder.decision();
+        return classics.leave(request, pendingRequest, now);
     }
 
     // ---- offsets
 
     Decision commit(CommitRequest request, PendingRequest<CommitResponse> pendingRequest, ClockReading now) {
         EpochGroup other = store.epochGroup(request.groupId());
-        ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
+        ClassicGroup group = other == null ? classics.get(request.groupId()) : null;
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         decisionBuilder.respond(
                 pendingRequest,
                 other == null
                         ? offsetCommitter.commit(group, request, decisionBuilder)
                         : offsetCommitter.commit(other, request, decisionBuilder));
-        ClassicMember classicMember = group == null ? null : group.member(request.memberId());
-        if (group != null && classicMember != null) {
-            wakeUpBy(group, classicMember.sessionDeadlineMs());
-        }
+        classics.watchSession(group, request.memberId());
         return decisionBuilder.decision();
     }
 
@@ -325,14 +240,11 @@ public final class GroupShard implements CoordinatorShard {
             PendingRequest<CommitResponse> pendingRequest,
             ClockReading now) {
         EpochGroup other = store.epochGroup(request.groupId());
-        ClassicGroup group = other == null ? groups.get(request.groupId()) : null;
+        ClassicGroup group = other == null ? classics.get(request.groupId()) : null;
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         decisionBuilder.respond(
                 pendingRequest, offsetCommitter.commitInTransaction(group, other, request, decisionBuilder));
-        ClassicMember classicMember = group == null ? null : group.member(request.memberId());
-        if (group != null && classicMember != null) {
-            wakeUpBy(group, classicMember.sessionDeadlineMs());
-        }
+        classics.watchSession(group, request.memberId());
         return decisionBuilder.recordCount() == 0 ? decisionBuilder.decision() : decisionBuilder.decision(transaction);
     }
 
@@ -365,7 +277,7 @@ public final class GroupShard implements CoordinatorShard {
             PendingRequest<DeleteOffsetsResponse> pendingRequest,
             ClockReading now) {
         EpochGroup other = store.epochGroup(groupId);
-        ClassicGroup group = other == null ? groups.get(groupId) : null;
+        ClassicGroup group = other == null ? classics.get(groupId) : null;
         if (group == null && other == null) {
             return Decision.respond(pendingRequest, new DeleteOffsetsResponse(ErrorCode.GROUP_ID_NOT_FOUND, List.of()));
         }
@@ -399,7 +311,7 @@ public final class GroupShard implements CoordinatorShard {
 
     Decision delete(String groupId, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         EpochGroup other = store.epochGroup(groupId);
-        ClassicGroup group = other == null ? groups.get(groupId) : null;
+        ClassicGroup group = other == null ? classics.get(groupId) : null;
         if (group == null && other == null) {
             return Decision.respond(pendingRequest, ErrorCode.GROUP_ID_NOT_FOUND);
         }
@@ -425,7 +337,7 @@ public final class GroupShard implements CoordinatorShard {
         return Decision.respond(
                 pendingRequest,
                 store.epochGroup(groupId) == null
-                        ? GroupDescriber.describe(groups.get(groupId), groupId)
+                        ? GroupDescriber.describe(classics.get(groupId), groupId)
                         : GroupDescriber.notClassic(groupId));
     }
 
@@ -441,62 +353,32 @@ public final class GroupShard implements CoordinatorShard {
     }
 
     private boolean exists(String groupId) {
-        return groups.containsKey(groupId) || store.epochGroup(groupId) != null;
+        return classics.get(groupId) != null || store.epochGroup(groupId) != null;
     }
 
     Decision list(PendingRequest<ListGroupsResponse> pendingRequest) {
-        return Decision.respond(pendingRequest, GroupDescriber.list(groups.values(), store));
+        return Decision.respond(
+                pendingRequest, GroupDescriber.list(classics.byId().values(), store));
     }
 
     // ---- timers
 
-    /** Sets the group's timer to its earliest deadline. */
-    private void schedule(ClassicGroup group) {
-        wakeUpBy(group, ClassicRebalance.nextDeadlineMs(group));
-    }
-
-    private void wakeUpBy(ClassicGroup group, long deadlineMs) {
-        if (deadlineMs < group.timers.wakeUpMs) {
-            group.timers.wakeUpMs = deadlineMs;
-            wakeUps.add(new WakeUp(deadlineMs, group));
-        }
-    }
-
     @Override
     public long nextDeadlineMs() {
-        WakeUp first = wakeUps.peek();
-        long nextMs = Math.min(first == null ? Long.MAX_VALUE : first.atMs(), expiry.nextCheckMs());
+        long nextMs = Math.min(classics.nextDeadlineMs(), expiry.nextCheckMs());
         return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
     }
 
     @Override
     public Decision onTime(ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
-        for (int i = 0; i < MAX_GROUPS_PER_STEP; i++) {
-            WakeUp first = wakeUps.peek();
-            if (first == null || first.atMs() > now.nowMs()) {
-                break;
-            }
-            wakeUps.poll();
-            wakeUp(first, decisionBuilder);
-        }
+        classics.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         if (expiry.nextCheckMs() <= now.nowMs()) {
-            expiry.check(groups, store, decisionBuilder);
+            expiry.check(classics.byId(), store, decisionBuilder);
         }
         return decisionBuilder.decision();
-    }
-
-    private void wakeUp(WakeUp due, DecisionBuilder decisionBuilder) {
-        ClassicGroup group = due.group();
-        if (group.timers.wakeUpMs != due.atMs() || groups.get(group.groupId()) != group) {
-            return;
-        }
-        group.timers.wakeUpMs = ClassicMember.NEVER;
-        classicRebalance.onTime(group, decisionBuilder);
-        schedule(group);
-        removeIfUnused(group.groupId());
     }
 
     // ---- for tests
@@ -511,6 +393,6 @@ public final class GroupShard implements CoordinatorShard {
     }
 
     Map<String, ClassicGroup> groups() {
-        return groups;
+        return classics.byId();
     }
 }
