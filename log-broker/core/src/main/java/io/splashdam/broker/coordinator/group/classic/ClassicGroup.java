@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,8 +37,7 @@ public final class ClassicGroup {
     private final Map<String, Long> pendingJoinDeadlinesMs = new LinkedHashMap<>();
 
     private final Set<String> pendingSyncs = new LinkedHashSet<>();
-    /** The number of members that support each protocol. */
-    private final Map<String, Integer> protocolSupport = new HashMap<>();
+    private final ProtocolSupport protocolSupport = new ProtocolSupport();
 
     private ClassicGroupState state = ClassicGroupState.EMPTY;
     private ClassicGroupState previousState = ClassicGroupState.EMPTY;
@@ -218,7 +216,7 @@ public final class ClassicGroup {
         if (leader == null) {
             leader = classicMember.memberId();
         }
-        countSupport(classicMember, 1);
+        protocolSupport.count(classicMember, 1);
         count(classicMember.sizeBytes());
         removePendingJoin(classicMember.memberId());
     }
@@ -232,7 +230,7 @@ public final class ClassicGroup {
         completeJoinRequest(classicMember, JoinResponse.failed(error, ""), decisionBuilder);
         completeSyncRequest(classicMember, SyncResponse.failed(error), decisionBuilder);
         members.remove(classicMember.memberId());
-        countSupport(classicMember, -1);
+        protocolSupport.count(classicMember, -1);
         count(-classicMember.sizeBytes());
         if (classicMember.groupInstanceId() != null) {
             staticMemberIds.remove(classicMember.groupInstanceId(), classicMember.memberId());
@@ -260,23 +258,17 @@ public final class ClassicGroup {
 
     void update(
             ClassicMember classicMember, List<MemberProtocol> protocols, int rebalanceTimeoutMs, int sessionTimeoutMs) {
-        countSupport(classicMember, -1);
+        protocolSupport.count(classicMember, -1);
         count(-classicMember.sizeBytes());
         classicMember.update(protocols, rebalanceTimeoutMs, sessionTimeoutMs);
         count(classicMember.sizeBytes());
-        countSupport(classicMember, 1);
+        protocolSupport.count(classicMember, 1);
     }
 
     /** Sets the assignment of a member and updates the memory usage of the group. */
     public void assign(ClassicMember classicMember, byte[] assignment) {
         count(assignment.length - classicMember.assignment().length);
         classicMember.assign(assignment);
-    }
-
-    private void countSupport(ClassicMember classicMember, int by) {
-        for (MemberProtocol each : classicMember.protocols()) {
-            protocolSupport.merge(each.name(), by, (a, b) -> a + b == 0 ? null : a + b);
-        }
     }
 
     void addPendingJoin(String memberId, long deadlineMs) {
@@ -418,27 +410,9 @@ public final class ClassicGroup {
         }
     }
 
-    /**
-     * Returns the protocol with the most votes. Each member votes for the first of its protocols that all members
-     * support.
-     */
+    /** Returns the protocol that the members prefer. See {@link ProtocolSupport#choose}. */
     public String chooseProtocol() {
-        Set<String> candidates = new HashSet<>();
-        protocolSupport.forEach((name, count) -> {
-            if (count == members.size()) {
-                candidates.add(name);
-            }
-        });
-        Map<String, Integer> votes = new LinkedHashMap<>();
-        String chosen = null;
-        for (ClassicMember classicMember : members.values()) {
-            votes.merge(classicMember.vote(candidates), 1, Integer::sum);
-        }
-        for (Map.Entry<String, Integer> each : votes.entrySet()) {
-            if (chosen == null || each.getValue() > votes.getOrDefault(chosen, 0)) {
-                chosen = each.getKey();
-            }
-        }
+        String chosen = protocolSupport.choose(members.values());
         if (chosen == null) {
             throw new IllegalStateException("Expected group " + groupId + " to have members, but it has none");
         }
@@ -450,15 +424,7 @@ public final class ClassicGroup {
         if (members.isEmpty()) {
             return !type.isEmpty() && !protocols.isEmpty();
         }
-        if (!type.equals(protocolType)) {
-            return false;
-        }
-        for (MemberProtocol each : protocols) {
-            if (protocolSupport.getOrDefault(each.name(), 0) == members.size()) {
-                return true;
-            }
-        }
-        return false;
+        return type.equals(protocolType) && protocolSupport.isAnyShared(protocols, members.size());
     }
 
     int maxRebalanceTimeoutMs() {
