@@ -2,18 +2,14 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
-import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
-import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.AuthenticationConfig;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
 import io.splashdam.broker.controller.BrokerConfigChanges;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.GroupConfigChanges;
-import io.splashdam.broker.controller.NewUsers;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
@@ -22,19 +18,13 @@ import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.local.ClusterClient;
 import io.splashdam.broker.local.LocalClient;
-import io.splashdam.broker.local.TransactionalProducers;
-import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.recovery.RecoveryReport;
-import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Partitions;
-import io.splashdam.broker.ring.DisruptorRing;
-import io.splashdam.broker.ring.InlineRing;
 import io.splashdam.broker.ring.Ring;
-import io.splashdam.broker.ring.RingLimits;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -44,10 +34,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -55,18 +42,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements a broker. Creates all components in dependency order and closes them in the reverse order. All
- * public methods may be called by any thread.
+ * Implements a broker. Creates all components in dependency order, with the steps of {@link BrokerStartup}, and
+ * closes them in the reverse order. All public methods may be called by any thread.
  */
 public final class Broker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Broker.class);
 
     private final DynamicBrokerConfig config;
     private final InstantSource clock;
-    private final FileDescriptors descriptors;
     private final LogDirectory directory;
     private final RecoveryReport recoveryReport;
-    private final Partitions partitions = new Partitions();
+    private final Partitions partitions;
     private final Ring ring;
     private final NodeMode mode;
     private final Controller controller;
@@ -79,9 +65,7 @@ public final class Broker implements AutoCloseable {
     private final Deque<AutoCloseable> toClose;
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
-    private final AuditLog audit;
-    private final Authentication authentication;
-    private final Authorizer authorizer;
+    private final BrokerSecurity security;
     private final List<Consumer<ClusterImage>> imageListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
     private volatile boolean closed;
@@ -97,105 +81,41 @@ public final class Broker implements AutoCloseable {
         CALLER
     }
 
-    private Broker(
-            BrokerConfig config,
-            Disk disk,
-            Threads threads,
-            InstantSource clock,
-            RandomGenerator random,
-            @Nullable ControlPlane controlPlane,
-            Deque<AutoCloseable> toClose)
-            throws IOException {
-        mode = controlPlane == null
-                ? new SingleNode(random, toClose)
-                : new ClusterNode(config, controlPlane, clock, toClose);
-        this.config = new DynamicBrokerConfig(config);
-        this.clock = clock;
-        this.toClose = toClose;
-        audit = new AuditLog(clock);
-        authentication = closeOnShutdown(openAuthentication(disk));
-        authorizer = new Authorizer(config.authorizer(), this::loadedSecurity, audit);
-        var monitors = new BrokerHttpUsers(
-                authentication, authorizer, audit, user -> user.authorizeCluster(AclOperation.DESCRIBE));
-        monitoring = BrokerMonitoring.open(config, monitors, clock, partitions, this::image, toClose);
-        descriptors = disk.root() == null
-                ? FileDescriptors.of(FileDescriptors.UNLIMITED, 0, maxConnections(config))
-                : FileDescriptors.ofProcess(maxConnections(config));
-        SnapshotRequests.refuseIncompleteRestore(disk);
-        directory = closeOnShutdown(
-                LogDirectory.open(disk, mode.directoryConfig(directoryConfig(config, descriptors)), clock, random));
-        SecuredMarker.update(disk, config.authentication());
-        SnapshotRequests.deleteOld(directory);
-        monitoring.onDirectoryOpened(directory);
-        NodeMode.Loaded loaded = mode.load(directory, this::image, authentication);
+    private Broker(BrokerStartup startup) throws IOException {
+        config = startup.config();
+        clock = startup.clock();
+        toClose = startup.toClose();
+        mode = startup.mode();
+        partitions = startup.partitions();
+
+        security = startup.openSecurity(this::loadedSecurity);
+        monitoring = startup.openMonitoring(security, this::image);
+        FileDescriptors descriptors = startup.divideFileDescriptors();
+        directory = startup.openDirectory(descriptors, monitoring);
+
+        NodeMode.Loaded loaded = mode.load(directory, this::image, security.authentication());
         controller = loaded.controller();
         image = loaded.image();
-        authentication.updateUsers(image.security());
-        monitoring.metrics().add(authentication);
-        this.config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));
-
-        monitoring.onAclsLoaded(authorizer, audit);
-        BrokerConfig effective = this.config.current();
-        recoveryReport = directory.recover(Replicas.expectedLogs(image, effective), loaded.isObsolete());
+        startup.applyMetadata(image, security, monitoring);
+        recoveryReport = startup.recoverLogs(directory, loaded);
         monitoring.onRecovered(recoveryReport, descriptors);
 
-        RingLimits limits = RingLimits.of(config.ring().slots(), config.ring().maxBytes());
-        ring = closeOnShutdown(
-                threads == Threads.OWN
-                        ? DisruptorRing.start(directory, limits, clock)
-                        : InlineRing.immediate(directory, limits, clock));
-        topics = new Topics(controller, this.config, this::image);
-        brokerConfigChanges = new BrokerConfigChanges(controller, this.config, this::image);
-        groupSettings = new GroupConfigChanges(controller, this.config);
-        coordinators = closeOnShutdown(createCoordinators(loaded.peers(), random));
-        LocalStorage storage = new LocalStorage(directory, partitions, ring, this.config, monitoring.topics());
+        ring = startup.startRing(directory);
+        topics = new Topics(controller, config, this::image);
+        brokerConfigChanges = new BrokerConfigChanges(controller, config, this::image);
+        groupSettings = new GroupConfigChanges(controller, config);
+        LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());
+        coordinators = startup.createCoordinators(loaded, this::image, ring, topics, monitoring);
         mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
         coordinators.start(this::readClocks);
-        Peers peers = loaded.peers();
-        clusterClient = peers == null
-                ? null
-                : new ClusterClient(
-                        peers.clientRequests(),
-                        this::image,
-                        controller::nextProducerId,
-                        config.ring().maxBytes(),
-                        clock);
-        client = new LocalClient(
-                this::image,
-                partitions,
-                ring,
-                topics,
-                this::readersOf,
-                new CommittedOffsets(groups(), this::image),
-                new TransactionalProducers(
-                        this::image, partitions, ring, transactions(), groups(), config.transaction(), clock),
-                clusterClient);
 
-        if (config.cleaning().isEnabled()) {
-            LogCleanerThread logCleanerThread =
-                    closeOnShutdown(new LogCleanerThread(directory, partitions, ring, clock, config().cleaning()));
-            this.config.addListener(changed -> logCleanerThread.reconfigure(changed.cleaning()));
-            logCleanerThread.start();
-            monitoring
-                    .metrics()
-                    .add(new CleanerMetrics(logCleanerThread::isAlive, logCleanerThread::uncleanablePartitions));
-        }
-        ScheduledExecutorService timer =
-                Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "splashdam-maintenance"));
-        toClose.push(() -> stop(timer));
-        maintenance = timer;
-        new Maintenance(
-                        partitions,
-                        ring,
-                        directory.writeOutage(),
-                        () -> config().storage().producerIdExpirationMs())
-                .every(config.storage().retentionCheckIntervalMs(), timer);
-        mode.serveBackups(storage, timer);
-        if (disk.exists(NewUsers.FILE)) {
-            NewUsers.create(disk, controller, audit);
-        }
+        clusterClient = startup.createClusterClient(loaded, this::image);
+        client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
+        startup.startLogCleaner(storage, monitoring);
+        maintenance = startup.startMaintenance(storage);
+        startup.createNewUsers(controller, security);
         mode.addMetrics(monitoring.metrics());
-        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane);
+        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), mode.controlPlane());
     }
 
     /**
@@ -242,7 +162,7 @@ public final class Broker implements AutoCloseable {
         }
         Deque<AutoCloseable> toClose = new ArrayDeque<>();
         try {
-            return new Broker(config, disk, threads, clock, random, controlPlane, toClose);
+            return new Broker(new BrokerStartup(config, disk, threads, clock, random, controlPlane, toClose));
         } catch (IOException | RuntimeException e) {
             toClose.forEach(Broker::closeQuietly);
             throw e;
@@ -268,71 +188,18 @@ public final class Broker implements AutoCloseable {
                         + " io.splashdam:splashdam-server."));
     }
 
-    private Authentication openAuthentication(Disk disk) throws IOException {
-        AuthenticationConfig settings = config().authentication();
-        SecuredMarker.check(disk, settings);
-        if (!settings.isEnabled()) {
-            return Authentication.NONE;
-        }
-        return ServiceLoader.load(Authentication.Factory.class)
-                .findFirst()
-                .map(factory -> factory.open(config, audit, clock))
-                .orElse(Authentication.NONE);
-    }
-
-    private Coordinators createCoordinators(@Nullable Peers peers, RandomGenerator random) {
-        var components = new Coordinators.Components(
-                config(),
-                this::image,
-                partitions,
-                ring,
-                clock,
-                random,
-                controller::nextProducerId,
-                new GroupEvents(monitoring.groups()));
-        return peers == null
-                ? Coordinators.ofSingleNode(components, topics)
-                : Coordinators.ofCluster(components, peers);
-    }
-
-    private static LogDirectoryConfig directoryConfig(BrokerConfig config, FileDescriptors descriptors) {
-        return new LogDirectoryConfig(config.nodeId(), config.storage().journalBytes())
-                .withMaxOpenFiles(descriptors.segmentFiles());
-    }
-
-    private static int maxConnections(BrokerConfig config) {
-        return config.network().limits().maxConnections();
-    }
-
     /** The console already serves requests while the metadata is being loaded. */
     private @Nullable SecurityImage loadedSecurity() {
         ClusterImage loaded = image;
         return loaded == null ? null : loaded.security();
     }
 
-    private HttpUsers readersOf(String group) {
-        return new BrokerHttpUsers(
-                authentication, authorizer, audit, user -> user.authorizeGroup(AclOperation.READ, group));
-    }
-
     private ClockReading readClocks() {
         return new ClockReading(System.nanoTime() / 1_000_000, clock.millis());
     }
 
-    /** Registers a component for {@link #close} and returns it. */
-    private <T extends AutoCloseable> T closeOnShutdown(T component) {
-        toClose.push(component);
-        return component;
-    }
-
-    static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
-    }
-
     private void publish(ClusterImage changed) {
-        authentication.updateUsers(changed.security());
+        security.authentication().updateUsers(changed.security());
         image = changed;
         coordinators.onMetadataChanged();
         imageListeners.forEach(listener -> listener.accept(changed));
@@ -367,17 +234,17 @@ public final class Broker implements AutoCloseable {
 
     /** Returns the authorizer of all listeners. It does not apply to the in-process client. */
     public Authorizer authorizer() {
-        return authorizer;
+        return security.authorizer();
     }
 
     /** Returns the log of refusals and administrative changes. */
     public AuditLog audit() {
-        return audit;
+        return security.audit();
     }
 
     /** Returns the users and the certificate that all endpoints share. */
     public Authentication authentication() {
-        return authentication;
+        return security.authentication();
     }
 
     /** Returns the partitions that this broker hosts. */
@@ -538,17 +405,6 @@ public final class Broker implements AutoCloseable {
             component.close();
         } catch (Exception e) {
             log.error("A component of the broker could not be closed", e);
-        }
-    }
-
-    /**
-     * Waits for running tasks. They are not interrupted, because an interrupt closes the file channels of the segments
-     * in use.
-     */
-    static void stop(ExecutorService thread) throws InterruptedException {
-        thread.shutdown();
-        if (!thread.awaitTermination(30, TimeUnit.SECONDS)) {
-            log.warn("A background task of the broker did not finish within 30 seconds during shutdown");
         }
     }
 }

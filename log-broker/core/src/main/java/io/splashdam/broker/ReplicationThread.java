@@ -12,7 +12,7 @@ final class ReplicationThread implements Scheduler {
     private static final Logger log = LoggerFactory.getLogger(ReplicationThread.class);
 
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-            1, task -> Broker.daemon(task, "splashdam-replication"), new ThreadPoolExecutor.DiscardPolicy());
+            1, task -> BackgroundThreads.daemon(task, "splashdam-replication"), new ThreadPoolExecutor.DiscardPolicy());
 
     @Override
     public long nowMs() {
@@ -34,6 +34,6 @@ final class ReplicationThread implements Scheduler {
 
     void stop() throws InterruptedException {
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        Broker.stop(executor);
+        BackgroundThreads.stop(executor);
     }
 }

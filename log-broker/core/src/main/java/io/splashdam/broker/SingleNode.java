@@ -23,7 +23,7 @@ final class SingleNode implements NodeMode {
     private final RandomGenerator random;
     private final Deque<AutoCloseable> toClose;
     private final ExecutorService metadataThread =
-            Executors.newSingleThreadExecutor(task -> Broker.daemon(task, "splashdam-metadata"));
+            Executors.newSingleThreadExecutor(task -> BackgroundThreads.daemon(task, "splashdam-metadata"));
     private @Nullable LocalController controller;
 
     SingleNode(RandomGenerator random, Deque<AutoCloseable> toClose) {
@@ -62,7 +62,7 @@ final class SingleNode implements NodeMode {
             Consumer<String> topicDeleted,
             LeadershipListener leadership) {
         Objects.requireNonNull(controller).setListener(Replicas.ofSingleNode(storage, image, publisher, topicDeleted));
-        toClose.push(() -> Broker.stop(metadataThread));
+        toClose.push(() -> BackgroundThreads.stop(metadataThread));
     }
 
     @Override

@@ -1,0 +1,247 @@
+package io.splashdam.broker;
+
+import io.splashdam.broker.access.AuditLog;
+import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.config.AuthenticationConfig;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.NewUsers;
+import io.splashdam.broker.controller.Topics;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.local.ClusterClient;
+import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.TransactionalProducers;
+import io.splashdam.broker.log.LogDirectoryConfig;
+import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.disk.Disk;
+import io.splashdam.broker.log.recovery.RecoveryReport;
+import io.splashdam.broker.metrics.CleanerMetrics;
+import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.ring.DisruptorRing;
+import io.splashdam.broker.ring.InlineRing;
+import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.ring.RingLimits;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Deque;
+import java.util.ServiceLoader;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements the steps that start a {@link Broker}, whose constructor calls them in the order of their declaration. A
+ * step adds what it opens to {@link #toClose}, so that a failed start can close it too. Used once, by one thread.
+ */
+final class BrokerStartup {
+    /** The settings without the changes at runtime, which are stored in the metadata. */
+    private final BrokerConfig initial;
+
+    private final DynamicBrokerConfig config;
+    private final Disk disk;
+    private final Broker.Threads threads;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final Deque<AutoCloseable> toClose;
+    private final NodeMode mode;
+    private final Partitions partitions = new Partitions();
+
+    BrokerStartup(
+            BrokerConfig initial,
+            Disk disk,
+            Broker.Threads threads,
+            InstantSource clock,
+            RandomGenerator random,
+            @Nullable ControlPlane controlPlane,
+            Deque<AutoCloseable> toClose)
+            throws IOException {
+        this.mode = controlPlane == null
+                ? new SingleNode(random, toClose)
+                : new ClusterNode(initial, controlPlane, clock, toClose);
+        this.initial = initial;
+        this.config = new DynamicBrokerConfig(initial);
+        this.disk = disk;
+        this.threads = threads;
+        this.clock = clock;
+        this.random = random;
+        this.toClose = toClose;
+    }
+
+    DynamicBrokerConfig config() {
+        return config;
+    }
+
+    InstantSource clock() {
+        return clock;
+    }
+
+    Deque<AutoCloseable> toClose() {
+        return toClose;
+    }
+
+    NodeMode mode() {
+        return mode;
+    }
+
+    Partitions partitions() {
+        return partitions;
+    }
+
+    BrokerSecurity openSecurity(Supplier<@Nullable SecurityImage> loaded) throws IOException {
+        AuditLog audit = new AuditLog(clock);
+        Authentication authentication = closeOnShutdown(openAuthentication(audit));
+        return new BrokerSecurity(authentication, new Authorizer(initial.authorizer(), loaded, audit), audit);
+    }
+
+    private Authentication openAuthentication(AuditLog audit) throws IOException {
+        AuthenticationConfig settings = config.current().authentication();
+        SecuredMarker.check(disk, settings);
+        if (!settings.isEnabled()) {
+            return Authentication.NONE;
+        }
+        return ServiceLoader.load(Authentication.Factory.class)
+                .findFirst()
+                .map(factory -> factory.open(config, audit, clock))
+                .orElse(Authentication.NONE);
+    }
+
+    BrokerMonitoring openMonitoring(BrokerSecurity security, Supplier<ClusterImage> images) throws IOException {
+        return BrokerMonitoring.open(initial, security.monitors(), clock, partitions, images, toClose);
+    }
+
+    FileDescriptors divideFileDescriptors() throws IOException {
+        int maxConnections = initial.network().limits().maxConnections();
+        return disk.root() == null
+                ? FileDescriptors.of(FileDescriptors.UNLIMITED, 0, maxConnections)
+                : FileDescriptors.ofProcess(maxConnections);
+    }
+
+    LogDirectory openDirectory(FileDescriptors descriptors, BrokerMonitoring monitoring) throws IOException {
+        SnapshotRequests.refuseIncompleteRestore(disk);
+        LogDirectoryConfig settings = new LogDirectoryConfig(
+                        initial.nodeId(), initial.storage().journalBytes())
+                .withMaxOpenFiles(descriptors.segmentFiles());
+        LogDirectory directory =
+                closeOnShutdown(LogDirectory.open(disk, mode.directoryConfig(settings), clock, random));
+        SecuredMarker.update(disk, initial.authentication());
+        SnapshotRequests.deleteOld(directory);
+        monitoring.onDirectoryOpened(directory);
+        return directory;
+    }
+
+    /** Takes over the users, ACLs and settings that are stored in the metadata. */
+    void applyMetadata(ClusterImage image, BrokerSecurity security, BrokerMonitoring monitoring) {
+        security.authentication().updateUsers(image.security());
+        monitoring.metrics().add(security.authentication());
+        config.update(image.brokerConfigs(""), image.brokerConfigs(String.valueOf(image.nodeId())));
+        monitoring.onAclsLoaded(security.authorizer(), security.audit());
+    }
+
+    RecoveryReport recoverLogs(LogDirectory directory, NodeMode.Loaded loaded) throws IOException {
+        return directory.recover(Replicas.expectedLogs(loaded.image(), config.current()), loaded.isObsolete());
+    }
+
+    Ring startRing(LogDirectory directory) {
+        RingLimits limits = RingLimits.of(initial.ring().slots(), initial.ring().maxBytes());
+        return closeOnShutdown(
+                threads == Broker.Threads.OWN
+                        ? DisruptorRing.start(directory, limits, clock)
+                        : InlineRing.immediate(directory, limits, clock));
+    }
+
+    Coordinators createCoordinators(
+            NodeMode.Loaded loaded,
+            Supplier<ClusterImage> images,
+            Ring ring,
+            Topics topics,
+            BrokerMonitoring monitoring) {
+        var components = new Coordinators.Components(
+                config.current(),
+                images,
+                partitions,
+                ring,
+                clock,
+                random,
+                loaded.controller()::nextProducerId,
+                new GroupEvents(monitoring.groups()));
+        Peers peers = loaded.peers();
+        return closeOnShutdown(
+                peers == null
+                        ? Coordinators.ofSingleNode(components, topics)
+                        : Coordinators.ofCluster(components, peers));
+    }
+
+    /** Returns null on a single node. */
+    @Nullable
+    ClusterClient createClusterClient(NodeMode.Loaded loaded, Supplier<ClusterImage> images) {
+        Peers peers = loaded.peers();
+        if (peers == null) {
+            return null;
+        }
+        return new ClusterClient(
+                peers.clientRequests(),
+                images,
+                loaded.controller()::nextProducerId,
+                initial.ring().maxBytes(),
+                clock);
+    }
+
+    LocalClient createClient(
+            Supplier<ClusterImage> images,
+            Ring ring,
+            Topics topics,
+            Coordinators coordinators,
+            BrokerSecurity security,
+            @Nullable ClusterClient clusterClient) {
+        GroupCoordinator groups = coordinators.groups();
+        var offsets = new CommittedOffsets(groups, images);
+        var producers = new TransactionalProducers(
+                images, partitions, ring, coordinators.transactions(), groups, initial.transaction(), clock);
+        return new LocalClient(
+                images, partitions, ring, topics, security::readersOf, offsets, producers, clusterClient);
+    }
+
+    void startLogCleaner(LocalStorage storage, BrokerMonitoring monitoring) {
+        if (!initial.cleaning().isEnabled()) {
+            return;
+        }
+        LogCleanerThread cleaner = closeOnShutdown(new LogCleanerThread(
+                storage.directory(),
+                partitions,
+                storage.ring(),
+                clock,
+                config.current().cleaning()));
+        config.addListener(changed -> cleaner.reconfigure(changed.cleaning()));
+        cleaner.start();
+        monitoring.metrics().add(new CleanerMetrics(cleaner::isAlive, cleaner::uncleanablePartitions));
+    }
+
+    /** Starts the thread for retention and backups, and returns it. */
+    ScheduledExecutorService startMaintenance(LocalStorage storage) {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                task -> BackgroundThreads.daemon(task, "splashdam-maintenance"));
+        toClose.push(() -> BackgroundThreads.stop(timer));
+        LongSupplier producerExpirationMs = () -> config.current().storage().producerIdExpirationMs();
+        new Maintenance(partitions, storage.ring(), storage.directory().writeOutage(), producerExpirationMs)
+                .every(initial.storage().retentionCheckIntervalMs(), timer);
+        mode.serveBackups(storage, timer);
+        return timer;
+    }
+
+    void createNewUsers(Controller controller, BrokerSecurity security) throws IOException {
+        if (disk.exists(NewUsers.FILE)) {
+            NewUsers.create(disk, controller, security.audit());
+        }
+    }
+
+    private <T extends AutoCloseable> T closeOnShutdown(T component) {
+        toClose.push(component);
+        return component;
+    }
+}
