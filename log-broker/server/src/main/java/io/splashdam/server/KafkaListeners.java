@@ -12,7 +12,6 @@ import io.splashdam.broker.config.SecurityProtocol;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.quota.ConnectionRates;
-import io.splashdam.server.api.ApiContext;
 import io.splashdam.server.api.ApiRouter;
 import io.splashdam.server.api.FetchSessions;
 import io.splashdam.server.api.RequestMetrics;
@@ -48,7 +47,8 @@ public final class KafkaListeners implements ListenerFactory {
         // Set before the port is bound, because clients of a restarted broker connect immediately. With port 0 no
         // client knows the port yet.
         var node = new AtomicReference<>(node(broker, listener, port));
-        ApiRouter router = new ApiRouter(context(broker, common, listener.name(), node), watch(broker));
+        ApiRouter router = new ApiRouter(
+                broker, listener.name(), node::get, common.fetchSessions(), common.quotas(), watch(broker));
         NetworkConfig network = broker.config().network();
         SecurityProtocol protocol = broker.config().authentication().protocol(listener.name());
         FrameHandler handler = protocol == SecurityProtocol.PLAINTEXT
@@ -120,32 +120,6 @@ public final class KafkaListeners implements ListenerFactory {
 
     private static long nowMs() {
         return System.nanoTime() / 1_000_000;
-    }
-
-    private static ApiContext context(
-            Broker broker, SharedResources common, String listener, AtomicReference<Node> node) {
-        return new ApiContext(
-                broker::image,
-                broker.partitions(),
-                broker.ring(),
-                broker.topics(),
-                broker.controller(),
-                broker.controlPlane(),
-                broker.groups(),
-                broker.transactions(),
-                broker.markers(),
-                broker.verifier(),
-                broker.directory(),
-                broker.brokers(),
-                broker.groupSettings(),
-                broker.maintenance(),
-                broker.dynamicConfig(),
-                broker.clock(),
-                common.fetchSessions(),
-                broker.authorizer(),
-                common.quotas(),
-                listener,
-                node::get);
     }
 
     /** Returns this broker's node as it is advertised to clients. */

@@ -3,8 +3,11 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -20,14 +23,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires WRITE on the transactional id and READ on the group.
  */
-final class AddOffsetsToTxn implements RequestHandler<AddOffsetsToTxnRequestData> {
+record AddOffsetsToTxn(Topics topics, GroupCoordinator groups, TransactionCoordinator transactions)
+        implements RequestHandler<AddOffsetsToTxnRequestData> {
     private static final int FIRST_WITH_FENCED = 2;
-
-    private final ApiContext context;
-
-    AddOffsetsToTxn(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -37,23 +35,21 @@ final class AddOffsetsToTxn implements RequestHandler<AddOffsetsToTxnRequestData
         if (!refusal.isNone()) {
             return Futures.completed(response(refusal, requestContext.version()));
         }
-        return context.topics()
-                .findOrCreateOffsets()
+        return topics.findOrCreateOffsets()
                 .thenCompose(offsets -> offsets.isDone()
                         ? add(request).thenApply(error -> response(error, requestContext.version()))
                         : Futures.completed(response(ErrorCode.COORDINATOR_NOT_AVAILABLE, requestContext.version())));
     }
 
     private CompletionStage<ErrorCode> add(AddOffsetsToTxnRequestData request) {
-        TopicPartition offsets =
-                new TopicPartition(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(request.groupId()));
+        TopicPartition offsets = new TopicPartition(ClusterImage.OFFSETS_TOPIC, groups.partitionFor(request.groupId()));
         if (offsets.partition() == ShardPartitioner.NO_PARTITION) {
             // Another broker has created the topic, and the metadata of this one does not have it yet.
             return Futures.completed(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         }
         AddPartitionsRequest add = new AddPartitionsRequest(
                 request.transactionalId(), request.producerId(), request.producerEpoch(), Set.of(offsets), false);
-        return context.transactions().add(add).thenApply(result -> result.of(offsets));
+        return transactions.add(add).thenApply(result -> result.of(offsets));
     }
 
     private static AddOffsetsToTxnResponseData response(ErrorCode error, short version) {

@@ -8,6 +8,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsResponse;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopicCollection;
@@ -39,15 +41,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires WRITE on the transactional id and on each topic, and from version 4 CLUSTER_ACTION instead.
  */
-final class AddPartitionsToTxn implements RequestHandler<AddPartitionsToTxnRequestData> {
+record AddPartitionsToTxn(Supplier<ClusterImage> images, TransactionCoordinator transactions)
+        implements RequestHandler<AddPartitionsToTxnRequestData> {
     private static final int FIRST_WITH_FENCED = 2;
     private static final int FIRST_WITH_BATCHES = 4;
-
-    private final ApiContext context;
-
-    AddPartitionsToTxn(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -125,9 +122,8 @@ final class AddPartitionsToTxn implements RequestHandler<AddPartitionsToTxnReque
                     topics,
                     each -> exists(each) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION));
         }
-        CompletionStage<AddPartitionsResponse> verification = isVerifying
-                ? context.transactions().verify(add, ignored -> {})
-                : context.transactions().add(add);
+        CompletionStage<AddPartitionsResponse> verification =
+                isVerifying ? transactions.verify(add, ignored -> {}) : transactions.add(add);
         return verification.thenApply(verified -> results(topics, each -> errorForVersion(version, verified.of(each))));
     }
 
@@ -141,7 +137,7 @@ final class AddPartitionsToTxn implements RequestHandler<AddPartitionsToTxnReque
     }
 
     private boolean exists(TopicPartition partition) {
-        TopicImage topic = context.topic(partition.topic());
+        TopicImage topic = images.get().topic(partition.topic());
         return topic != null && partition.partition() >= 0 && partition.partition() < topic.partitions();
     }
 

@@ -23,12 +23,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires ALTER_CONFIGS on each topic or group, and on the cluster for brokers.
  */
-final class AlterConfigs implements RequestHandler<AlterConfigsRequestData> {
-    private final ConfigChanges changes;
-
-    AlterConfigs(ApiContext context) {
-        this.changes = new ConfigChanges(context);
-    }
+record AlterConfigs(ConfigChanges changes) implements RequestHandler<AlterConfigsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(

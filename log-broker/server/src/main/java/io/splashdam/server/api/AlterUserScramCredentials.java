@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.SaltedPassword;
 import io.splashdam.broker.cluster.security.ScramMechanism;
+import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.SecurityChanges;
 import io.splashdam.broker.observe.EventLine;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on the cluster.
  */
-record AlterUserScramCredentials(ApiContext context) implements RequestHandler<AlterUserScramCredentialsRequestData> {
+record AlterUserScramCredentials(Controller controller)
+        implements RequestHandler<AlterUserScramCredentialsRequestData> {
     private static final int MIN_ITERATIONS = 4_096;
     private static final int MAX_ITERATIONS = 16_384;
     private static final int MAX_SALT_BYTES = 1_024;
@@ -68,7 +70,7 @@ record AlterUserScramCredentials(ApiContext context) implements RequestHandler<A
                     "The user is listed more than once. Send one request for each mechanism.");
         }
         ScramCredentialUpsertion upsertion = change.upsertion();
-        SecurityChanges security = context.security(permissions);
+        SecurityChanges security = controller.onBehalfOf(permissions.caller()).security();
         EventLine event = EventLine.of(upsertion == null ? "password.deleted" : "password.set")
                 .with("user", change.user())
                 .with("mechanism", mechanism.saslName());

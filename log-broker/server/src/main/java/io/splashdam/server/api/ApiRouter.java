@@ -1,6 +1,17 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.Topics;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
+import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.FrameHandler;
@@ -17,6 +28,7 @@ import io.splashdam.server.wire.ThrottleTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
@@ -82,7 +94,11 @@ public final class ApiRouter implements FrameHandler {
     /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
     private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
 
-    private final ApiContext context;
+    private final Supplier<ClusterImage> images;
+    private final AdvertisedListener listener;
+    private final PartitionLookup lookup;
+    private final Authorizer authorizer;
+    private final ClientQuotas quotas;
     private final SupportedApis apis;
     private final RequestDecoder decoder;
     private final Map<Short, Route<?>> routes = new HashMap<>();
@@ -91,69 +107,142 @@ public final class ApiRouter implements FrameHandler {
     private final Fetch fetch;
 
     /**
-     * Creates the classes that implement the APIs.
+     * Creates the classes that implement the APIs of one listener, and passes each the components that it needs.
      *
+     * @param listenerName the name of the listener, such as PLAINTEXT
+     * @param node returns this broker's node with the address that the listener advertises
+     * @param sessions the fetch sessions of all listeners
      * @param watch measures how long requests take
      */
-    public ApiRouter(ApiContext context, RequestTimer watch) {
-        this.context = context;
+    public ApiRouter(
+            Broker broker,
+            String listenerName,
+            Supplier<Node> node,
+            FetchSessions sessions,
+            ClientQuotas quotas,
+            RequestTimer watch) {
+        this.quotas = quotas;
         this.watch = watch;
-        apis = context.image().get().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
+        DynamicBrokerConfig config = broker.dynamicConfig();
+        authorizer = broker.authorizer();
+        images = broker::image;
+        listener = new AdvertisedListener(listenerName, node, images, broker.controlPlane());
+        lookup = new PartitionLookup(images, broker.partitions(), broker.controlPlane(), config);
+        apis = broker.image().isCluster() ? SupportedApis.ALL : SupportedApis.SINGLE_NODE;
         decoder = new RequestDecoder(apis);
-        produce = new Produce(context); // 0
-        fetch = new Fetch(context); // 1
-        route(2, ListOffsetsRequestData.class, new ListOffsets(context));
-        route(3, MetadataRequestData.class, new Metadata(context));
-        route(8, OffsetCommitRequestData.class, new OffsetCommit(context));
-        route(9, OffsetFetchRequestData.class, new OffsetFetch(context));
-        route(10, FindCoordinatorRequestData.class, new FindCoordinator(context));
-        route(11, JoinGroupRequestData.class, new JoinGroup(context));
-        route(12, HeartbeatRequestData.class, new Heartbeat(context));
-        route(13, LeaveGroupRequestData.class, new LeaveGroup(context));
-        route(14, SyncGroupRequestData.class, new SyncGroup(context));
-        route(15, DescribeGroupsRequestData.class, new DescribeGroups(context));
-        route(16, ListGroupsRequestData.class, new ListGroups(context));
+        produce = new Produce(lookup, listener, broker.ring(), broker.verifier(), config, broker.clock());
+        fetch = new Fetch(new FetchSources(lookup, listener, sessions, config, broker.controlPlane()), broker.clock());
+        routePartitions(broker);
+        routeTopics(broker);
+        routeGroups(broker);
+        routeTransactions(broker);
+        routeConfigs(broker);
+        routeSecurity(broker);
+        routeCluster(broker);
+        // Last, because it replaces the routes of a single node.
+        routeToControllers(broker);
+    }
+
+    private void routePartitions(Broker broker) {
+        var pages =
+                broker.controlPlane() == null ? null : new StateChangePages(broker.directory(), broker.maintenance());
+        route(2, ListOffsetsRequestData.class, new ListOffsets(lookup));
+        route(
+                21,
+                DeleteRecordsRequestData.class,
+                new DeleteRecords(
+                        lookup, broker.ring(), broker.directory(), broker.maintenance(), broker.dynamicConfig()));
+        route(23, OffsetForLeaderEpochRequestData.class, new OffsetForLeaderEpoch(lookup));
+        route(
+                35,
+                DescribeLogDirsRequestData.class,
+                new DescribeLogDirs(images, broker.partitions(), broker.directory(), pages));
+        route(
+                61,
+                DescribeProducersRequestData.class,
+                new DescribeProducers(images, broker.partitions(), broker.ring()));
+    }
+
+    private void routeTopics(Broker broker) {
+        Topics topics = broker.topics();
+        DynamicBrokerConfig config = broker.dynamicConfig();
+        route(3, MetadataRequestData.class, new Metadata(listener, images, topics, config));
+        route(19, CreateTopicsRequestData.class, new CreateTopics(images, topics, config, broker.clock()));
+        route(20, DeleteTopicsRequestData.class, new DeleteTopics(images, topics, config));
+        route(37, CreatePartitionsRequestData.class, new CreatePartitions(images, topics));
+        route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(listener, config));
+    }
+
+    private void routeGroups(Broker broker) {
+        GroupCoordinator groups = broker.groups();
+        GroupAdmin admin = broker.groups().admin();
+        Topics topics = broker.topics();
+        var topicCreation = new StreamsTopicCreation(topics, broker.clock());
+        route(8, OffsetCommitRequestData.class, new OffsetCommit(images, groups));
+        route(9, OffsetFetchRequestData.class, new OffsetFetch(lookup, groups));
+        route(
+                10,
+                FindCoordinatorRequestData.class,
+                new FindCoordinator(listener, images, topics, groups, broker.transactions()));
+        route(11, JoinGroupRequestData.class, new JoinGroup(groups));
+        route(12, HeartbeatRequestData.class, new Heartbeat(groups));
+        route(13, LeaveGroupRequestData.class, new LeaveGroup(groups));
+        route(14, SyncGroupRequestData.class, new SyncGroup(groups));
+        route(15, DescribeGroupsRequestData.class, new DescribeGroups(admin));
+        route(16, ListGroupsRequestData.class, new ListGroups(admin));
+        route(42, DeleteGroupsRequestData.class, new DeleteGroups(admin));
+        route(47, OffsetDeleteRequestData.class, new OffsetDelete(images, groups));
+        route(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(groups));
+        route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(images, admin));
+        route(88, StreamsGroupHeartbeatRequestData.class, new StreamsGroupHeartbeat(images, groups, topicCreation));
+        route(89, StreamsGroupDescribeRequestData.class, new StreamsGroupDescribe(images, admin));
+    }
+
+    private void routeTransactions(Broker broker) {
+        TransactionCoordinator transactions = broker.transactions();
+        Topics topics = broker.topics();
+        route(22, InitProducerIdRequestData.class, new InitProducerId(broker.controller(), transactions));
+        route(24, AddPartitionsToTxnRequestData.class, new AddPartitionsToTxn(images, transactions));
+        route(25, AddOffsetsToTxnRequestData.class, new AddOffsetsToTxn(topics, broker.groups(), transactions));
+        route(26, EndTxnRequestData.class, new EndTxn(transactions));
+        route(27, WriteTxnMarkersRequestData.class, new WriteTxnMarkers(broker.markers()));
+        route(28, TxnOffsetCommitRequestData.class, new TxnOffsetCommit(images, topics, broker.verifier()));
+        route(65, DescribeTransactionsRequestData.class, new DescribeTransactions(transactions));
+        route(66, ListTransactionsRequestData.class, new ListTransactions(transactions, broker.clock()));
+    }
+
+    private void routeConfigs(Broker broker) {
+        var changes = new ConfigChanges(broker.topics(), broker.brokers(), broker.groupSettings());
+        route(32, DescribeConfigsRequestData.class, new DescribeConfigs(listener, images, broker.dynamicConfig()));
+        route(33, AlterConfigsRequestData.class, new AlterConfigs(changes));
+        route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(changes));
+        route(74, ListConfigResourcesRequestData.class, new ListConfigResources(listener, images));
+    }
+
+    private void routeSecurity(Broker broker) {
+        Controller controller = broker.controller();
         route(17, ApiMessage.class, new UnexpectedSasl());
-        route(18, ApiVersionsRequestData.class, new ApiVersions(context, apis));
-        route(19, CreateTopicsRequestData.class, new CreateTopics(context));
-        route(20, DeleteTopicsRequestData.class, new DeleteTopics(context));
-        route(21, DeleteRecordsRequestData.class, new DeleteRecords(context));
-        route(22, InitProducerIdRequestData.class, new InitProducerId(context));
-        route(23, OffsetForLeaderEpochRequestData.class, new OffsetForLeaderEpoch(context));
-        route(24, AddPartitionsToTxnRequestData.class, new AddPartitionsToTxn(context));
-        route(25, AddOffsetsToTxnRequestData.class, new AddOffsetsToTxn(context));
-        route(26, EndTxnRequestData.class, new EndTxn(context));
-        route(27, WriteTxnMarkersRequestData.class, new WriteTxnMarkers(context));
-        route(28, TxnOffsetCommitRequestData.class, new TxnOffsetCommit(context));
-        route(29, DescribeAclsRequestData.class, new DescribeAcls(context));
-        route(30, CreateAclsRequestData.class, new CreateAcls(context));
-        route(31, DeleteAclsRequestData.class, new DeleteAcls(context));
-        route(32, DescribeConfigsRequestData.class, new DescribeConfigs(context));
-        route(33, AlterConfigsRequestData.class, new AlterConfigs(context));
-        route(35, DescribeLogDirsRequestData.class, new DescribeLogDirs(context));
+        route(29, DescribeAclsRequestData.class, new DescribeAcls(images, authorizer));
+        route(30, CreateAclsRequestData.class, new CreateAcls(controller, authorizer));
+        route(31, DeleteAclsRequestData.class, new DeleteAcls(controller, authorizer));
         route(36, ApiMessage.class, new UnexpectedSasl());
-        route(37, CreatePartitionsRequestData.class, new CreatePartitions(context));
-        route(42, DeleteGroupsRequestData.class, new DeleteGroups(context));
-        route(43, ElectLeadersRequestData.class, new ElectLeaders(context));
-        route(44, IncrementalAlterConfigsRequestData.class, new IncrementalAlterConfigs(context));
-        route(47, OffsetDeleteRequestData.class, new OffsetDelete(context));
-        route(48, DescribeClientQuotasRequestData.class, new DescribeClientQuotas(context));
-        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(context));
-        route(50, DescribeUserScramCredentialsRequestData.class, new DescribeUserScramCredentials(context));
-        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(context));
-        route(55, DescribeQuorumRequestData.class, new DescribeQuorum(context));
-        route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(context));
-        route(60, DescribeClusterRequestData.class, new DescribeCluster(context));
-        route(61, DescribeProducersRequestData.class, new DescribeProducers(context));
-        route(65, DescribeTransactionsRequestData.class, new DescribeTransactions(context));
-        route(66, ListTransactionsRequestData.class, new ListTransactions(context));
-        route(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(context));
-        route(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(context));
-        route(74, ListConfigResourcesRequestData.class, new ListConfigResources(context));
-        route(75, DescribeTopicPartitionsRequestData.class, new DescribeTopicPartitions(context));
-        route(88, StreamsGroupHeartbeatRequestData.class, new StreamsGroupHeartbeat(context));
-        route(89, StreamsGroupDescribeRequestData.class, new StreamsGroupDescribe(context));
-        var controlPlane = context.controlPlane();
+        route(48, DescribeClientQuotasRequestData.class, new DescribeClientQuotas(images));
+        route(49, AlterClientQuotasRequestData.class, new AlterClientQuotas(controller));
+        route(50, DescribeUserScramCredentialsRequestData.class, new DescribeUserScramCredentials(images));
+        route(51, AlterUserScramCredentialsRequestData.class, new AlterUserScramCredentials(controller));
+    }
+
+    private void routeCluster(Broker broker) {
+        Controller controller = broker.controller();
+        route(18, ApiVersionsRequestData.class, new ApiVersions(images, apis));
+        route(43, ElectLeadersRequestData.class, new ElectLeaders(images));
+        route(55, DescribeQuorumRequestData.class, new DescribeQuorum(listener, images, controller, broker.clock()));
+        route(57, UpdateFeaturesRequestData.class, new UpdateFeatures(images, controller));
+        route(60, DescribeClusterRequestData.class, new DescribeCluster(listener));
+    }
+
+    private void routeToControllers(Broker broker) {
+        var controlPlane = broker.controlPlane();
         if (controlPlane != null) {
             ForwardedApi forwarded = new ForwardedApi(controlPlane::forward);
             ForwardedApi.KEYS.forEach(key -> route(key, ApiMessage.class, forwarded));
@@ -194,7 +283,7 @@ public final class ApiRouter implements FrameHandler {
 
     @Override
     public void onFrame(Connection connection, Frame frame) {
-        if (context.quotas().isEmpty()) {
+        if (quotas.isEmpty()) {
             dispatch(connection, frame);
             return;
         }
@@ -205,7 +294,7 @@ public final class ApiRouter implements FrameHandler {
 
     private RequestThrottle dispatch(Connection connection, Frame frame) {
         int bytes = frame.sizeBytes();
-        ClientSession session = ClientSession.of(connection, context);
+        ClientSession session = ClientSession.of(connection, listener, authorizer, quotas);
         DecodedRequest decodedRequest = decoder.decode(frame);
         if (decodedRequest instanceof DecodedRequest.Produce toProduce) {
             RequestContext requestContext = session.begin(toProduce.header(), false, watch);
@@ -301,7 +390,7 @@ public final class ApiRouter implements FrameHandler {
     @Override
     public void onClose(Connection connection) {
         fetch.onClose(connection);
-        ClientSession.of(connection, context).onClose();
+        ClientSession.of(connection, listener, authorizer, quotas).onClose();
     }
 
     /** Returns the number of Fetch requests that wait for records. */

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.server.wire.ApiVersionsResponse;
 import io.splashdam.server.wire.SupportedApis;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -13,20 +14,13 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires no permission, and is exempt from quotas.
  */
-final class ApiVersions implements RequestHandler<ApiVersionsRequestData> {
+record ApiVersions(Supplier<ClusterImage> images, SupportedApis apis)
+        implements RequestHandler<ApiVersionsRequestData> {
     static final short KEY = 18;
-
-    private final ApiContext context;
-    private final SupportedApis apis;
-
-    ApiVersions(ApiContext context, SupportedApis apis) {
-        this.context = context;
-        this.apis = apis;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ApiVersionsRequestData request, RequestContext requestContext) {
-        ClusterImage image = context.image().get();
+        ClusterImage image = images.get();
         return Futures.completed(ApiVersionsResponse.create(apis, request, requestContext.version(), image));
     }
 }

@@ -1,8 +1,10 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.wire.RequestHeader;
 import java.util.Objects;
@@ -13,23 +15,29 @@ import org.jspecify.annotations.Nullable;
 /** The permissions of a connection's client, and the timer that mutes it. Owned by the connection's event loop. */
 final class ClientSession {
     private final Connection connection;
-    private final ApiContext context;
+    private final AdvertisedListener listener;
+    private final Authorizer authorizer;
+    private final ClientQuotas quotas;
     private final String host;
     private @Nullable Permissions permissions;
     private @Nullable Future<?> unmuting;
     private long mutedUntilNs;
 
-    private ClientSession(Connection connection, ApiContext context) {
+    private ClientSession(
+            Connection connection, AdvertisedListener listener, Authorizer authorizer, ClientQuotas quotas) {
         this.connection = connection;
-        this.context = context;
+        this.listener = listener;
+        this.authorizer = authorizer;
+        this.quotas = quotas;
         host = "/" + connection.address().getHostAddress();
     }
 
-    static ClientSession of(Connection connection, ApiContext context) {
+    static ClientSession of(
+            Connection connection, AdvertisedListener listener, Authorizer authorizer, ClientQuotas quotas) {
         if (connection.attachment() instanceof ClientSession session) {
             return session;
         }
-        ClientSession session = new ClientSession(connection, context);
+        ClientSession session = new ClientSession(connection, listener, authorizer, quotas);
         connection.attach(session);
         return session;
     }
@@ -38,20 +46,20 @@ final class ClientSession {
     RequestContext begin(RequestHeader header, boolean isBetweenBrokers, RequestTimer timer) {
         // ApiVersions arrives before the login.
         if (permissions == null || !permissions.caller().principal().equals(connection.principal())) {
-            permissions = context.authorizer()
-                    .permissionsOf(new Caller(connection.principal(), connection.address(), context.listener()));
+            permissions =
+                    authorizer.permissionsOf(new Caller(connection.principal(), connection.address(), listener.name()));
         }
         String clientId = Objects.requireNonNullElse(header.clientId(), "");
-        boolean isExempt = context.quotas().isEmpty()
+        boolean isExempt = quotas.isEmpty()
                 || header.apiKey() == ApiVersions.KEY
                 || (isBetweenBrokers
-                        && context.isInterBroker()
+                        && listener.isInterBroker()
                         && permissions.allowsCluster(AclOperation.CLUSTER_ACTION));
         String user = isExempt ? "" : permissions.caller().user();
         RequestThrottle throttle = isExempt
                 ? RequestThrottle.NONE
                 : new RequestThrottle(
-                        type -> context.quotas().find(type, user, clientId), delayMs -> mute(delayMs, timer.nowNs()));
+                        type -> quotas.find(type, user, clientId), delayMs -> mute(delayMs, timer.nowNs()));
         return new RequestContext(header.version(), clientId, host, permissions, throttle);
     }
 

@@ -6,7 +6,10 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.TopicNames;
+import io.splashdam.broker.controller.BrokerConfigChanges;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.controller.GroupConfigChanges;
+import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.observe.EventLine;
 import java.util.Collection;
 import java.util.List;
@@ -18,12 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the configs of topics, brokers and groups for {@link AlterConfigs} and {@link IncrementalAlterConfigs}.
  * Thread-safe.
  */
-final class ConfigChanges {
-    private final ApiContext context;
-
-    ConfigChanges(ApiContext context) {
-        this.context = context;
-    }
+record ConfigChanges(Topics topics, BrokerConfigChanges brokers, GroupConfigChanges groupSettings) {
 
     /** The result of a change. The message is empty if it was successful. */
     record Result(ErrorCode error, String message) {
@@ -46,10 +44,9 @@ final class ConfigChanges {
         }
         Caller caller = permissions.caller();
         CompletableFuture<Outcome> change = switch (type) {
-            case ConfigResources.TOPIC -> context.topicsFor(permissions).alterConfigs(name, changes, validateOnly);
-            case ConfigResources.BROKER ->
-                context.brokers().onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
-            default -> context.groupSettings().onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
+            case ConfigResources.TOPIC -> topics.onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
+            case ConfigResources.BROKER -> brokers.onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
+            default -> groupSettings.onBehalfOf(caller).alterConfigs(name, changes, validateOnly);
         };
         EventLine event =
                 event(type, name, changes.stream().map(ConfigChange::name).toList());
@@ -65,10 +62,9 @@ final class ConfigChanges {
         }
         Caller caller = permissions.caller();
         CompletableFuture<Outcome> change = switch (type) {
-            case ConfigResources.TOPIC -> context.topicsFor(permissions).replaceConfigs(name, configs, validateOnly);
-            case ConfigResources.BROKER ->
-                context.brokers().onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
-            default -> context.groupSettings().onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
+            case ConfigResources.TOPIC -> topics.onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
+            case ConfigResources.BROKER -> brokers.onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
+            default -> groupSettings.onBehalfOf(caller).replaceConfigs(name, configs, validateOnly);
         };
         EventLine event = event(type, name, configs.keySet());
         return change.thenApply(outcome -> Result.of(AuditEvents.record(permissions, event, validateOnly, outcome)));

@@ -1,14 +1,17 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.group.ConsumerGroupDescription;
 import io.splashdam.broker.coordinator.group.ConsumerGroupDescription.DescribedMember;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
 import java.util.ArrayList;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -25,22 +28,17 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE on each group and on the topics that are assigned to its members.
  */
-final class ConsumerGroupDescribe implements RequestHandler<ConsumerGroupDescribeRequestData> {
+record ConsumerGroupDescribe(Supplier<ClusterImage> images, GroupAdmin admin)
+        implements RequestHandler<ConsumerGroupDescribeRequestData> {
     private static final byte CLASSIC = 0;
     private static final byte CONSUMER = 1;
-
-    private final ApiContext context;
-
-    ConsumerGroupDescribe(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             ConsumerGroupDescribeRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groupIds());
-        return context.groups().admin().describeConsumerGroups(ids.allowed()).thenApply(groups -> {
+        return admin.describeConsumerGroups(ids.allowed()).thenApply(groups -> {
             ConsumerGroupDescribeResponseData response = new ConsumerGroupDescribeResponseData();
             ids.refused()
                     .forEach(id -> response.groups()
@@ -110,7 +108,7 @@ final class ConsumerGroupDescribe implements RequestHandler<ConsumerGroupDescrib
     private ConsumerGroupDescribeResponseData.Assignment toWire(Assignment assignment) {
         ConsumerGroupDescribeResponseData.Assignment data = new ConsumerGroupDescribeResponseData.Assignment();
         assignment.partitions().forEach((topicId, partitions) -> {
-            TopicImage topic = context.topic(topicId);
+            TopicImage topic = images.get().topic(topicId);
             if (topic != null) {
                 data.topicPartitions()
                         .add(new TopicPartitions()

@@ -3,6 +3,7 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatResponse;
 import java.util.ArrayList;
@@ -26,14 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires READ on the group and DESCRIBE on the subscribed topics. A regular expression only matches such topics.
  */
-final class ConsumerGroupHeartbeat implements RequestHandler<ConsumerGroupHeartbeatRequestData> {
+record ConsumerGroupHeartbeat(GroupCoordinator groups) implements RequestHandler<ConsumerGroupHeartbeatRequestData> {
     private static final int FIRST_WITH_CLIENTS_ID = 1;
-
-    private final ApiContext context;
-
-    ConsumerGroupHeartbeat(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -48,8 +43,8 @@ final class ConsumerGroupHeartbeat implements RequestHandler<ConsumerGroupHeartb
                         .setErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
             }
         }
-        return context.groups()
-                .consumerHeartbeat(toCore(request, requestContext), requestContext.version() >= FIRST_WITH_CLIENTS_ID)
+        return groups.consumerHeartbeat(
+                        toCore(request, requestContext), requestContext.version() >= FIRST_WITH_CLIENTS_ID)
                 .thenApply(ConsumerGroupHeartbeat::toWire);
     }
 

@@ -1,12 +1,15 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.AddressRange;
+import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.controller.SecurityChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on the cluster.
  */
-record CreateAcls(ApiContext context) implements RequestHandler<CreateAclsRequestData> {
+record CreateAcls(Controller controller, Authorizer authorizer) implements RequestHandler<CreateAclsRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(CreateAclsRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
-        Outcome refusal = Refusals.ofAcls(context.authorizer(), permissions, AclOperation.ALTER);
+        Outcome refusal = Refusals.ofAcls(authorizer, permissions, AclOperation.ALTER);
         var response = new CreateAclsResponseData();
         List<Acl> valid = new ArrayList<>();
         List<AclCreationResult> pending = new ArrayList<>();
@@ -54,7 +57,8 @@ record CreateAcls(ApiContext context) implements RequestHandler<CreateAclsReques
         if (valid.isEmpty()) {
             return Futures.completed(response);
         }
-        return context.security(permissions).createAcls(valid).thenApply(outcomes -> {
+        SecurityChanges security = controller.onBehalfOf(permissions.caller()).security();
+        return security.createAcls(valid).thenApply(outcomes -> {
             for (int i = 0; i < valid.size(); i++) {
                 AuditEvents.record(permissions, AuditEvents.ofAcl("acl.created", valid.get(i)), false, outcomes.get(i));
                 report(outcomes.get(i), pending.get(i));

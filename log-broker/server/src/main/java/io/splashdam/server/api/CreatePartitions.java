@@ -1,13 +1,16 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.controller.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
@@ -27,14 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on each topic.
  */
-final class CreatePartitions implements RequestHandler<CreatePartitionsRequestData> {
+record CreatePartitions(Supplier<ClusterImage> images, Topics topics)
+        implements RequestHandler<CreatePartitionsRequestData> {
     private static final int FIRST_WITH_THROTTLING = 3;
-
-    private final ApiContext context;
-
-    CreatePartitions(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -63,7 +61,7 @@ final class CreatePartitions implements RequestHandler<CreatePartitionsRequestDa
             return Futures.completed(
                     result(topic, ErrorCode.TOPIC_AUTHORIZATION_FAILED, Refusals.message(AclOperation.ALTER, "topic")));
         }
-        TopicImage known = context.topic(topic.name());
+        TopicImage known = images.get().topic(topic.name());
         // In a cluster, the topic may exist although this broker does not know it yet.
         long partitions = validateOnly ? 0 : (long) topic.count() - (known == null ? 0 : known.partitions());
         List<CreatePartitionsAssignment> assignments = topic.assignments();
@@ -72,7 +70,7 @@ final class CreatePartitions implements RequestHandler<CreatePartitionsRequestDa
                 .mutate(
                         partitions,
                         requestContext.version() >= FIRST_WITH_THROTTLING,
-                        () -> context.topicsFor(permissions)
+                        () -> topics.onBehalfOf(permissions.caller())
                                 .addPartitions(
                                         topic.name(),
                                         topic.count(),

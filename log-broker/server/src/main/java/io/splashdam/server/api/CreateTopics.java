@@ -1,21 +1,25 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.config.ConfigDescription;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.controller.Topics.NewTopic;
 import io.splashdam.broker.controller.Topics.PartitionReplicas;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -38,12 +42,16 @@ import org.apache.kafka.common.protocol.ApiMessage;
 final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
     private static final int FIRST_WITH_THROTTLING = 6;
 
-    private final ApiContext context;
+    private final Supplier<ClusterImage> images;
+    private final Topics topics;
+    private final DynamicBrokerConfig brokerConfig;
     private final RejectedTopicLog rejectedTopicLog;
 
-    CreateTopics(ApiContext context) {
-        this.context = context;
-        this.rejectedTopicLog = new RejectedTopicLog(context.clock());
+    CreateTopics(Supplier<ClusterImage> images, Topics topics, DynamicBrokerConfig brokerConfig, InstantSource clock) {
+        this.images = images;
+        this.topics = topics;
+        this.brokerConfig = brokerConfig;
+        this.rejectedTopicLog = new RejectedTopicLog(clock);
     }
 
     @Override
@@ -100,15 +108,13 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
                 .toList();
         NewTopic newTopic =
                 new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), configs, assignments);
-        int partitions = validateOnly || context.topic(topic.name()) != null
-                ? 0
-                : context.topics().partitionsOf(newTopic);
+        int partitions = validateOnly || images.get().topic(topic.name()) != null ? 0 : topics.partitionsOf(newTopic);
         var creation = requestContext
                 .throttle()
                 .mutate(
                         partitions,
                         requestContext.version() >= FIRST_WITH_THROTTLING,
-                        () -> context.topicsFor(permissions).create(newTopic, validateOnly));
+                        () -> topics.onBehalfOf(permissions.caller()).create(newTopic, validateOnly));
         return creation.thenApply(outcome -> {
             AuditEvents.record(permissions, AuditEvents.ofRequest("CreateTopics", topic.name()), validateOnly, outcome);
             if (outcome.isDone()) {
@@ -122,8 +128,8 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
     private CreatableTopicResult created(NewTopic newTopic, Outcome outcome, Permissions permissions) {
         CreatableTopicResult result = new CreatableTopicResult().setName(newTopic.name());
         if (permissions.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, newTopic.name())) {
-            result.setNumPartitions(context.topics().partitionsOf(newTopic))
-                    .setReplicationFactor((short) context.topics().replicationFactorOf(newTopic))
+            result.setNumPartitions(topics.partitionsOf(newTopic))
+                    .setReplicationFactor((short) topics.replicationFactorOf(newTopic))
                     .setConfigs(configs(newTopic.configs()));
         } else {
             result.setTopicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
@@ -135,7 +141,7 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
     private List<CreatableTopicConfigs> configs(Map<String, String> overrides) {
         List<CreatableTopicConfigs> configs = new ArrayList<>();
         for (ConfigDescription config :
-                TopicConfig.of(context.config(), overrides).describe()) {
+                TopicConfig.of(brokerConfig.current(), overrides).describe()) {
             configs.add(new CreatableTopicConfigs()
                     .setName(config.name())
                     .setValue(config.value())

@@ -1,9 +1,11 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclFilter;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.SecurityChanges;
 import java.util.Collections;
@@ -22,7 +24,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires ALTER on the cluster.
  */
-record DeleteAcls(ApiContext context) implements RequestHandler<DeleteAclsRequestData> {
+record DeleteAcls(Controller controller, Authorizer authorizer) implements RequestHandler<DeleteAclsRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(DeleteAclsRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
@@ -36,7 +38,7 @@ record DeleteAcls(ApiContext context) implements RequestHandler<DeleteAclsReques
                         each.operation(),
                         each.permissionType()))
                 .toList();
-        Outcome refusal = Refusals.ofAcls(context.authorizer(), permissions, AclOperation.ALTER);
+        Outcome refusal = Refusals.ofAcls(authorizer, permissions, AclOperation.ALTER);
         if (refusal == null && !filters.stream().allMatch(AclFilter::isValid)) {
             refusal = DescribeAcls.UNKNOWN_CODE;
         }
@@ -44,7 +46,8 @@ record DeleteAcls(ApiContext context) implements RequestHandler<DeleteAclsReques
         if (refusal != null) {
             return Futures.completed(response.setFilterResults(Collections.nCopies(filters.size(), result(refusal))));
         }
-        return context.security(permissions).deleteAcls(filters).thenApply(deletions -> {
+        SecurityChanges security = controller.onBehalfOf(permissions.caller()).security();
+        return security.deleteAcls(filters).thenApply(deletions -> {
             for (int i = 0; i < filters.size(); i++) {
                 SecurityChanges.Deletion deletion = deletions.get(i);
                 if (!deletion.outcome().isDone()) {

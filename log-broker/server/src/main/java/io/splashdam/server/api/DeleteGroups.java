@@ -2,6 +2,7 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -17,14 +18,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DELETE on each group.
  */
-final class DeleteGroups implements RequestHandler<DeleteGroupsRequestData> {
+record DeleteGroups(GroupAdmin admin) implements RequestHandler<DeleteGroupsRequestData> {
     private static final int FIRST_WITH_MESSAGE = 3;
-
-    private final ApiContext context;
-
-    DeleteGroups(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -32,7 +27,7 @@ final class DeleteGroups implements RequestHandler<DeleteGroupsRequestData> {
         Refusals.Groups ids = Refusals.ofGroups(
                 requestContext.permissions(), AclOperation.DELETE, new LinkedHashSet<>(request.groupsNames()));
         List<String> groups = ids.allowed();
-        return context.groups().admin().deleteGroups(groups).thenApply(errors -> {
+        return admin.deleteGroups(groups).thenApply(errors -> {
             DeleteGroupsResponseData response = new DeleteGroupsResponseData();
             for (int i = 0; i < groups.size(); i++) {
                 if (errors.get(i).isNone()) {

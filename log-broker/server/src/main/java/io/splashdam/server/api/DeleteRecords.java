@@ -3,11 +3,14 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.partition.CommitCallback;
 import io.splashdam.broker.partition.Leadership;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.ring.Ring;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
@@ -40,17 +44,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Requires DELETE on each topic.
  */
-final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
+record DeleteRecords(
+        PartitionLookup lookup,
+        Ring ring,
+        LogDirectory directory,
+        Executor maintenance,
+        DynamicBrokerConfig brokerConfig)
+        implements RequestHandler<DeleteRecordsRequestData> {
     private static final long HIGH_WATERMARK = -1;
     private static final long NO_OFFSET = -1;
 
     private static final Logger log = LoggerFactory.getLogger(DeleteRecords.class);
-
-    private final ApiContext context;
-
-    DeleteRecords(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -116,7 +120,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
                     force(moved);
                     return response;
                 },
-                context.maintenance());
+                maintenance);
     }
 
     private void force(Queue<Moved> moved) {
@@ -124,7 +128,7 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         moved.forEach(each -> logs.add(each.partition().log()));
         Set<PartitionLog> behind = logs;
         try {
-            behind = context.directory().persistStartOffsets(logs);
+            behind = directory.persistStartOffsets(logs);
         } catch (IOException | RuntimeException e) {
             log.error("Cannot flush the log start offsets of {} after a deletion of records", logs, e);
         }
@@ -139,9 +143,9 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
         ErrorCode refusal = check(topic.name());
         List<CompletionStage<DeleteRecordsPartitionResult>> partitions = new ArrayList<>();
         for (DeleteRecordsPartition wanted : topic.partitions()) {
-            Partition partition = context.partition(topic.name(), wanted.partitionIndex());
+            Partition partition = lookup.partition(topic.name(), wanted.partitionIndex());
             ErrorCode error =
-                    partition == null ? context.errorOfMissing(topic.name(), wanted.partitionIndex()) : refusal;
+                    partition == null ? lookup.errorOfMissing(topic.name(), wanted.partitionIndex()) : refusal;
             partitions.add(
                     partition != null && error.isNone()
                             ? delete(partition, wanted, moved)
@@ -162,21 +166,21 @@ final class DeleteRecords implements RequestHandler<DeleteRecordsRequestData> {
     }
 
     private ErrorCode check(String name) {
-        TopicImage topic = context.topic(name);
+        TopicImage topic = lookup.topic(name);
         if (topic == null) {
             return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         }
         if (topic.isInternal()) {
             return ErrorCode.INVALID_TOPIC_EXCEPTION;
         }
-        TopicConfig config = TopicConfig.ofExisting(context.config(), topic);
+        TopicConfig config = TopicConfig.ofExisting(brokerConfig.current(), topic);
         return config.isCompacted() && !config.isDeleted() ? ErrorCode.POLICY_VIOLATION : ErrorCode.NONE;
     }
 
     private CompletionStage<DeleteRecordsPartitionResult> delete(
             Partition partition, DeleteRecordsPartition wanted, Queue<Moved> moved) {
         CompletableFuture<DeleteRecordsPartitionResult> future = new CompletableFuture<>();
-        context.ring().run(nowMs -> {
+        ring.run(nowMs -> {
             DeleteRecordsPartitionResult result = advance(partition, wanted);
             if (result.errorCode() == ErrorCode.NONE.code()) {
                 moved.add(new Moved(partition, result));

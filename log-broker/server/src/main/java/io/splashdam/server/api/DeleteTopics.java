@@ -1,9 +1,11 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.observe.EventLine;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -32,16 +35,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Requires DELETE on each topic or on the cluster. Only a client with DESCRIBE on a topic learns its name or that it is
  * missing.
  */
-final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
+record DeleteTopics(Supplier<ClusterImage> images, Topics topicOperations, DynamicBrokerConfig config)
+        implements RequestHandler<DeleteTopicsRequestData> {
     private static final int FIRST_WITH_DISABLED = 3;
     private static final int FIRST_WITH_THROTTLING = 5;
     private static final int FIRST_WITH_IDS = 6;
-
-    private final ApiContext context;
-
-    DeleteTopics(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -105,7 +103,7 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                             ? "The topic has both a name and an id. Send only one of them."
                             : "The topic has no name and no id. Send one of them.");
         }
-        if (!context.config().isDeleteTopicEnabled()) {
+        if (!config.current().isDeleteTopicEnabled()) {
             return refused(
                     wanted,
                     version >= FIRST_WITH_DISABLED ? ErrorCode.TOPIC_DELETION_DISABLED : ErrorCode.INVALID_REQUEST,
@@ -124,7 +122,7 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     Refusals.message(AclOperation.DELETE, "topic"));
         }
-        if (topic == null && !(isAllowed && context.image().get().isCluster())) {
+        if (topic == null && !(isAllowed && images.get().isCluster())) {
             return hasId
                     ? refused(wanted, ErrorCode.UNKNOWN_TOPIC_ID, "There is no topic with this id.")
                     : refused(wanted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
@@ -136,7 +134,7 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
                     "The request has this topic both by name and by id. Send only one of them.");
         }
         int partitions = topic == null ? 0 : topic.partitions();
-        Topics topics = context.topicsFor(permissions);
+        Topics topics = topicOperations.onBehalfOf(permissions.caller());
         EventLine event = AuditEvents.ofRequest("DeleteTopics", known == null ? wanted.topicId() : known);
         // In a cluster, this broker's image may be behind, so the controller has to look up the name.
         CompletionStage<Outcome> deletion = requestContext
@@ -158,7 +156,9 @@ final class DeleteTopics implements RequestHandler<DeleteTopicsRequestData> {
     }
 
     private @Nullable TopicImage find(@Nullable String name, Uuid id) {
-        return name == null ? context.topic(TopicIds.fromWire(id)) : context.topic(name);
+        return name == null
+                ? images.get().topic(TopicIds.fromWire(id))
+                : images.get().topic(name);
     }
 
     private static CompletionStage<DeletableTopicResult> refused(

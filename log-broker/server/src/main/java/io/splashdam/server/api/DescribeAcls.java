@@ -1,5 +1,7 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.access.Authorizer;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclFilter;
@@ -9,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeAclsResponseData.AclDescription;
@@ -22,7 +25,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE on the cluster.
  */
-record DescribeAcls(ApiContext context) implements RequestHandler<DescribeAclsRequestData> {
+record DescribeAcls(Supplier<ClusterImage> images, Authorizer authorizer)
+        implements RequestHandler<DescribeAclsRequestData> {
     static final Outcome UNKNOWN_CODE = new Outcome(
             ErrorCode.INVALID_REQUEST,
             "The resource type, pattern type, operation or permission type is not valid here.",
@@ -39,7 +43,7 @@ record DescribeAcls(ApiContext context) implements RequestHandler<DescribeAclsRe
                 request.hostFilter(),
                 request.operation(),
                 request.permissionType());
-        Outcome refusal = Refusals.ofAcls(context.authorizer(), requestContext.permissions(), AclOperation.DESCRIBE);
+        Outcome refusal = Refusals.ofAcls(authorizer, requestContext.permissions(), AclOperation.DESCRIBE);
         if (refusal == null && !filter.isValid()) {
             refusal = UNKNOWN_CODE;
         }
@@ -52,7 +56,7 @@ record DescribeAcls(ApiContext context) implements RequestHandler<DescribeAclsRe
 
     private List<DescribeAclsResource> describe(AclFilter filter) {
         Map<List<Object>, DescribeAclsResource> resources = new LinkedHashMap<>();
-        for (Acl acl : context.image().get().security().acls()) {
+        for (Acl acl : images.get().security().acls()) {
             if (filter.matches(acl)) {
                 DescribeAclsResource resource = resources.computeIfAbsent(
                         List.of(acl.type(), acl.name(), acl.isPrefixed()),

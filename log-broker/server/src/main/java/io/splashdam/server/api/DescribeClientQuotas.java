@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.QuotaEntity;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData.ComponentData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires DESCRIBE_CONFIGS on the cluster.
  */
-record DescribeClientQuotas(ApiContext context) implements RequestHandler<DescribeClientQuotasRequestData> {
+record DescribeClientQuotas(Supplier<ClusterImage> images) implements RequestHandler<DescribeClientQuotasRequestData> {
     private static final byte EXACT = 0;
     private static final byte ANY = 2;
 
@@ -43,7 +45,7 @@ record DescribeClientQuotas(ApiContext context) implements RequestHandler<Descri
                     .setErrorMessage(refusal.message())
                     .setEntries(null));
         }
-        context.image().get().security().quotas().forEach((entity, values) -> {
+        images.get().security().quotas().forEach((entity, values) -> {
             if (matches(request, entity.parts())) {
                 response.entries().add(toWire(entity, values));
             }

@@ -16,15 +16,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires no permission.
  */
-final class DescribeCluster implements RequestHandler<DescribeClusterRequestData> {
+record DescribeCluster(AdvertisedListener listener) implements RequestHandler<DescribeClusterRequestData> {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
-
-    private final ApiContext context;
-
-    DescribeCluster(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -41,7 +35,7 @@ final class DescribeCluster implements RequestHandler<DescribeClusterRequestData
         if (request.includeClusterAuthorizedOperations()) {
             response.setClusterAuthorizedOperations(AuthorizedOperations.ofCluster(requestContext.permissions()));
         }
-        ListenerView view = ListenerView.of(context);
+        ListenerView view = listener.view();
         response.setClusterId(view.image().clusterId())
                 .setControllerId(view.controllerId())
                 .setEndpointType(BROKERS);

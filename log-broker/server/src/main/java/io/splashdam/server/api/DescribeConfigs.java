@@ -1,16 +1,19 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.config.ConfigDescription;
 import io.splashdam.broker.config.ConfigDescription.Synonym;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.controller.Controller.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
@@ -29,12 +32,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE_CONFIGS on each topic or group, and on the cluster for brokers.
  */
-final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData> {
-    private final ApiContext context;
-
-    DescribeConfigs(ApiContext context) {
-        this.context = context;
-    }
+record DescribeConfigs(AdvertisedListener listener, Supplier<ClusterImage> images, DynamicBrokerConfig brokerConfig)
+        implements RequestHandler<DescribeConfigsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -60,7 +59,7 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
             case ConfigResources.TOPIC:
                 return describeTopic(resource, request);
             case ConfigResources.BROKER:
-                return describeBroker(resource, context.config().describe(), request);
+                return describeBroker(resource, brokerConfig.current().describe(), request);
             case ConfigResources.BROKER_LOGGER:
                 return describeBroker(resource, Loggers.describe(), request);
             case ConfigResources.GROUP:
@@ -72,9 +71,10 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
 
     private DescribeConfigsResult describeTopic(DescribeConfigsResource resource, DescribeConfigsRequestData request) {
         String name = resource.resourceName();
-        TopicImage topic = context.topic(name);
+        TopicImage topic = images.get().topic(name);
         if (topic != null) {
-            return described(TopicConfig.ofExisting(context.config(), topic).describe(), resource, request);
+            return described(
+                    TopicConfig.ofExisting(brokerConfig.current(), topic).describe(), resource, request);
         }
         String badName = TopicNames.check(name);
         return badName != null
@@ -85,12 +85,12 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
     private DescribeConfigsResult describeBroker(
             DescribeConfigsResource resource, List<ConfigDescription> ofThis, DescribeConfigsRequestData request) {
         String name = resource.resourceName();
-        int nodeId = context.node().get().id();
+        int nodeId = listener.node().id();
         if (name.equals(String.valueOf(nodeId))) {
             return described(ofThis, resource, request);
         }
         return name.isEmpty() && resource.resourceType() == ConfigResources.BROKER
-                ? described(context.config().describeDynamicDefaults(), resource, request)
+                ? described(brokerConfig.current().describeDynamicDefaults(), resource, request)
                 : refused(
                         ErrorCode.INVALID_REQUEST,
                         "This is broker " + nodeId + ", which does not know the configs of broker '" + name + "'.");
@@ -101,8 +101,7 @@ final class DescribeConfigs implements RequestHandler<DescribeConfigsRequestData
         String name = resource.resourceName();
         return name.isEmpty()
                 ? refused(ErrorCode.INVALID_REQUEST, "The group id is empty. Name a group.")
-                : described(
-                        context.config().describeGroup(context.image().get().groupConfigs(name)), resource, request);
+                : described(brokerConfig.current().describeGroup(images.get().groupConfigs(name)), resource, request);
     }
 
     private static DescribeConfigsResult described(

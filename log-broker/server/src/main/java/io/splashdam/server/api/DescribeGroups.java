@@ -3,6 +3,7 @@ package io.splashdam.server.api;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
 import io.splashdam.broker.coordinator.group.GroupDescription;
 import io.splashdam.broker.coordinator.group.GroupDescription.DescribedMember;
 import java.util.List;
@@ -22,14 +23,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE on each group.
  */
-final class DescribeGroups implements RequestHandler<DescribeGroupsRequestData> {
+record DescribeGroups(GroupAdmin admin) implements RequestHandler<DescribeGroupsRequestData> {
     private static final int FIRST_WITH_NOT_FOUND = 6;
-
-    private final ApiContext context;
-
-    DescribeGroups(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -38,7 +33,7 @@ final class DescribeGroups implements RequestHandler<DescribeGroupsRequestData> 
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groups());
         short version = requestContext.version();
         boolean withOperations = request.includeAuthorizedOperations();
-        return context.groups().admin().describeGroups(ids.allowed()).thenApply(groups -> {
+        return admin.describeGroups(ids.allowed()).thenApply(groups -> {
             var response = toWire(groups, version, withOperations, permissions);
             ids.refused()
                     .forEach(id -> response.groups()

@@ -1,12 +1,16 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
@@ -14,6 +18,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,19 +36,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Requires DESCRIBE on the cluster.
  */
-final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData> {
+record DescribeLogDirs(
+        Supplier<ClusterImage> images,
+        Partitions partitions,
+        LogDirectory directory,
+        @Nullable StateChangePages pages) implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
     // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has
     // one.
     private static final long NO_LAG = 0;
 
     private static final Logger log = LoggerFactory.getLogger(DescribeLogDirs.class);
-
-    private final ApiContext context;
-
-    DescribeLogDirs(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -53,25 +56,25 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
                     new DescribeLogDirsResponseData().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
         }
 
-        var page = context.controlPlane() == null ? null : StateChangePages.respond(request, context);
+        var page = pages == null ? null : pages.respond(request);
         if (page != null) {
             return page;
         }
         DescribeLogDirsResult result = new DescribeLogDirsResult().setLogDir(name());
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         response.results().add(result);
-        if (context.directory().isFailed()) {
+        if (directory.isFailed()) {
             return Futures.completed(failed(response, result));
         }
         try {
-            DiskSpace space = context.directory().disk().space();
+            DiskSpace space = directory.disk().space();
             result.setTotalBytes(space.totalBytes()).setUsableBytes(space.usableBytes());
         } catch (IOException e) {
             log.error("Cannot read the size of the file system of {}", name(), e);
             return Futures.completed(failed(response, result));
         }
         if (request.topics() == null) {
-            context.image().get().topics().forEach(topic -> addAll(topic, result));
+            images.get().topics().forEach(topic -> addAll(topic, result));
         } else {
             request.topics().forEach(wanted -> add(wanted, result));
         }
@@ -79,7 +82,7 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
     }
 
     private String name() {
-        var root = context.directory().disk().root();
+        var root = directory.disk().root();
         return root == null ? IN_MEMORY : root.toString();
     }
 
@@ -91,7 +94,7 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
 
     private void addAll(TopicImage topic, DescribeLogDirsResult to) {
         DescribeLogDirsTopic described = new DescribeLogDirsTopic().setName(topic.name());
-        for (Partition partition : context.partitions().of(topic.id())) {
+        for (Partition partition : partitions.of(topic.id())) {
             described.partitions().add(described(partition));
         }
         if (!described.partitions().isEmpty()) {
@@ -102,9 +105,9 @@ final class DescribeLogDirs implements RequestHandler<DescribeLogDirsRequestData
     /** Adds the requested partitions of a topic. As in Kafka, partitions without a local replica are left out. */
     private void add(DescribableLogDirTopic wanted, DescribeLogDirsResult to) {
         DescribeLogDirsTopic described = new DescribeLogDirsTopic().setName(wanted.topic());
-        TopicImage topic = context.topic(wanted.topic());
+        TopicImage topic = images.get().topic(wanted.topic());
         for (int number : wanted.partitions()) {
-            Partition partition = topic == null ? null : context.partitions().of(topic.id(), number);
+            Partition partition = topic == null ? null : partitions.of(topic.id(), number);
             if (partition != null) {
                 described.partitions().add(described(partition));
             }

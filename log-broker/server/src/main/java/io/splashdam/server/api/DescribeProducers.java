@@ -1,15 +1,19 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.producer.ActiveProducer;
+import io.splashdam.broker.ring.Ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
@@ -24,12 +28,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires READ on each topic.
  */
-final class DescribeProducers implements RequestHandler<DescribeProducersRequestData> {
-    private final ApiContext context;
-
-    DescribeProducers(ApiContext context) {
-        this.context = context;
-    }
+record DescribeProducers(Supplier<ClusterImage> images, Partitions replicas, Ring ring)
+        implements RequestHandler<DescribeProducersRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -56,9 +56,9 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
 
     private CompletionStage<TopicResponse> describe(TopicRequest topic) {
         List<CompletionStage<PartitionResponse>> partitions = new ArrayList<>();
-        TopicImage known = context.topic(topic.name());
+        TopicImage known = images.get().topic(topic.name());
         for (int number : topic.partitionIndexes()) {
-            Partition partition = known == null ? null : context.partitions().of(known.id(), number);
+            Partition partition = known == null ? null : replicas.of(known.id(), number);
             partitions.add(partition == null ? Futures.completed(unknown(topic.name(), number)) : describe(partition));
         }
         return Futures.combine(
@@ -68,7 +68,7 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
 
     private CompletionStage<PartitionResponse> describe(Partition partition) {
         CompletableFuture<PartitionResponse> response = new CompletableFuture<>();
-        context.ring().run(nowMs -> response.complete(described(partition)));
+        ring.run(nowMs -> response.complete(described(partition)));
         return response;
     }
 
@@ -89,7 +89,7 @@ final class DescribeProducers implements RequestHandler<DescribeProducersRequest
     }
 
     private PartitionResponse unknown(String topic, int partition) {
-        TopicImage known = context.topic(topic);
+        TopicImage known = images.get().topic(topic);
         if (known != null && partition >= 0 && partition < known.partitions()) {
             return new PartitionResponse()
                     .setPartitionIndex(partition)

@@ -3,8 +3,11 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
+import io.splashdam.broker.controller.Controller;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.Listener;
@@ -28,12 +31,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE on the cluster.
  */
-final class DescribeQuorum implements RequestHandler<DescribeQuorumRequestData> {
-    private final ApiContext context;
-
-    DescribeQuorum(ApiContext context) {
-        this.context = context;
-    }
+record DescribeQuorum(
+        AdvertisedListener listener, Supplier<ClusterImage> images, Controller controller, InstantSource clock)
+        implements RequestHandler<DescribeQuorumRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -69,9 +69,9 @@ final class DescribeQuorum implements RequestHandler<DescribeQuorumRequestData> 
     }
 
     private PartitionData quorum() {
-        ClusterImage image = context.image().get();
-        long committed = context.controller().committedChanges();
-        long nowMs = context.clock().millis();
+        ClusterImage image = images.get();
+        long committed = controller.committedChanges();
+        long nowMs = clock.millis();
         ReplicaState voter = new ReplicaState()
                 .setReplicaId(image.nodeId())
                 .setLogEndOffset(committed)
@@ -95,10 +95,10 @@ final class DescribeQuorum implements RequestHandler<DescribeQuorumRequestData> 
     }
 
     private DescribeQuorumResponseData.Node node() {
-        Node node = context.node().get();
+        Node node = listener.node();
         ListenerCollection listeners = new ListenerCollection();
         listeners.add(
-                new Listener().setName(context.listener()).setHost(node.host()).setPort(node.port()));
+                new Listener().setName(listener.name()).setHost(node.host()).setPort(node.port()));
         return new DescribeQuorumResponseData.Node().setNodeId(node.id()).setListeners(listeners);
     }
 }

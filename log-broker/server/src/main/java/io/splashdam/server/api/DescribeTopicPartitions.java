@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicNames;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -27,12 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires DESCRIBE on each topic. A request for all topics returns only these.
  */
-final class DescribeTopicPartitions implements RequestHandler<DescribeTopicPartitionsRequestData> {
-    private final ApiContext context;
-
-    DescribeTopicPartitions(ApiContext context) {
-        this.context = context;
-    }
+record DescribeTopicPartitions(AdvertisedListener listener, DynamicBrokerConfig config)
+        implements RequestHandler<DescribeTopicPartitionsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -42,8 +39,8 @@ final class DescribeTopicPartitions implements RequestHandler<DescribeTopicParti
             return Futures.completed(refused(request));
         }
         int limit = Math.max(
-                1, Math.min(request.responsePartitionLimit(), context.config().maxPartitionsPerResponse()));
-        ListenerView view = ListenerView.of(context);
+                1, Math.min(request.responsePartitionLimit(), config.current().maxPartitionsPerResponse()));
+        ListenerView view = listener.view();
         TopicPage page = new TopicPage(view, limit, request.topics().isEmpty(), requestContext.permissions());
         for (String name : names(view.image(), request)) {
             boolean isAtCursor = from != null && name.equals(from.topicName());

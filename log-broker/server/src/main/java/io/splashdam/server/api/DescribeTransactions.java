@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.Transaction;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -21,12 +22,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE on each transactional id. Topics are left out unless the client has DESCRIBE on them.
  */
-final class DescribeTransactions implements RequestHandler<DescribeTransactionsRequestData> {
-    private final ApiContext context;
-
-    DescribeTransactions(ApiContext context) {
-        this.context = context;
-    }
+record DescribeTransactions(TransactionCoordinator transactions)
+        implements RequestHandler<DescribeTransactionsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -37,9 +34,7 @@ final class DescribeTransactions implements RequestHandler<DescribeTransactionsR
         for (String transactionalId : request.transactionalIds()) {
             described.add(
                     permissions.authorizeTransaction(AclOperation.DESCRIBE, transactionalId)
-                            ? context.transactions()
-                                    .describe(transactionalId)
-                                    .thenApply(found -> toWire(found, permissions))
+                            ? transactions.describe(transactionalId).thenApply(found -> toWire(found, permissions))
                             : Futures.completed(new TransactionState()
                                     .setTransactionalId(transactionalId)
                                     .setErrorCode(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code())));

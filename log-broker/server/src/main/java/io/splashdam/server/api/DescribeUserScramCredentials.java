@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ScramCredential;
@@ -8,6 +9,7 @@ import io.splashdam.broker.controller.Controller.Outcome;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires DESCRIBE on the cluster.
  */
-record DescribeUserScramCredentials(ApiContext context)
+record DescribeUserScramCredentials(Supplier<ClusterImage> images)
         implements RequestHandler<DescribeUserScramCredentialsRequestData> {
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -36,7 +38,7 @@ record DescribeUserScramCredentials(ApiContext context)
             return Futures.completed(
                     response.setErrorCode(refusal.error().code()).setErrorMessage(refusal.message()));
         }
-        var users = context.image().get().security().users();
+        var users = images.get().security().users();
         if (counts.isEmpty()) {
             users.keySet().forEach(user -> counts.put(user, 1));
         }

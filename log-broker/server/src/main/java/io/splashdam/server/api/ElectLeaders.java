@@ -1,8 +1,10 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitionsCollection;
@@ -24,15 +26,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires ALTER on the cluster.
  */
-final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
+record ElectLeaders(Supplier<ClusterImage> images) implements RequestHandler<ElectLeadersRequestData> {
     private static final byte PREFERRED = 0;
     private static final byte UNCLEAN = 1;
-
-    private final ApiContext context;
-
-    ElectLeaders(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -53,7 +49,7 @@ final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
                         .add(isKnown ? elected(topic) : refused(topic, request.electionType()));
             }
         } else if (isKnown) {
-            for (TopicImage topic : context.image().get().topics()) {
+            for (TopicImage topic : images.get().topics()) {
                 response.replicaElectionResults().add(new ReplicaElectionResult().setTopic(topic.name()));
             }
         }
@@ -61,7 +57,7 @@ final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
     }
 
     private ReplicaElectionResult elected(TopicPartitions wanted) {
-        TopicImage topic = context.topic(wanted.topic());
+        TopicImage topic = images.get().topic(wanted.topic());
         ReplicaElectionResult result = new ReplicaElectionResult().setTopic(wanted.topic());
         for (int partition : wanted.partitions()) {
             result.partitionResult().add(elected(wanted.topic(), topic == null ? 0 : topic.partitions(), partition));
@@ -90,7 +86,7 @@ final class ElectLeaders implements RequestHandler<ElectLeadersRequestData> {
                 .setErrorMessage(
                         isKnown
                                 ? "Leader election is not needed: broker "
-                                        + context.image().get().nodeId() + " has the only replica."
+                                        + images.get().nodeId() + " has the only replica."
                                 : "There is no partition " + topic + "-" + partition + ".");
     }
 }

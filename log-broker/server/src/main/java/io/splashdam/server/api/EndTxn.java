@@ -3,6 +3,7 @@ package io.splashdam.server.api;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.transaction.EndTransactionRequest;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -18,15 +19,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires WRITE on the transactional id.
  */
-final class EndTxn implements RequestHandler<EndTxnRequestData> {
+record EndTxn(TransactionCoordinator transactions) implements RequestHandler<EndTxnRequestData> {
     private static final int FIRST_WITH_FENCED = 2;
     private static final int FIRST_OF_VERSION_2 = 5;
-
-    private final ApiContext context;
-
-    EndTxn(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(EndTxnRequestData request, RequestContext requestContext) {
@@ -42,7 +37,7 @@ final class EndTxn implements RequestHandler<EndTxnRequestData> {
                 request.producerEpoch(),
                 request.committed(),
                 isVersion2);
-        return context.transactions().endTransaction(end).thenApply(result -> {
+        return transactions.endTransaction(end).thenApply(result -> {
             ErrorCode error =
                     result.error() == ErrorCode.PRODUCER_FENCED && requestContext.version() < FIRST_WITH_FENCED
                             ? ErrorCode.INVALID_PRODUCER_EPOCH

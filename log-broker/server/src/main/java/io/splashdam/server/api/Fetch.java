@@ -4,6 +4,7 @@ import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.PendingResponse;
 import io.splashdam.server.wire.DecodedRequest;
 import io.splashdam.server.wire.FetchResponse;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,8 +38,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Requires READ on each topic, or CLUSTER_ACTION with the id of a replica.
  */
 final class Fetch {
-    private final ApiContext context;
+    private final FetchSources sources;
     private final FetchSessions sessions;
+    private final InstantSource clock;
     private final Set<DelayedFetch> waiting = ConcurrentHashMap.newKeySet();
 
     /** A follower starts a new session on each connection, and reconnects whenever it gets further partitions. */
@@ -46,9 +48,10 @@ final class Fetch {
 
     private volatile boolean isClosing;
 
-    Fetch(ApiContext context) {
-        this.context = context;
-        this.sessions = context.fetchSessions();
+    Fetch(FetchSources sources, InstantSource clock) {
+        this.sources = sources;
+        this.sessions = sources.sessions();
+        this.clock = clock;
     }
 
     void handle(
@@ -59,7 +62,7 @@ final class Fetch {
             RequestTimer.TimedRequest timedRequest) {
         FetchSessions.SessionLookup found = sessions.find(
                 decoded.request(),
-                context.clock().millis(),
+                clock.millis(),
                 requestContext.permissions().caller().principal());
         if (!found.error().isNone()) {
             timedRequest.error(found.error());
@@ -77,7 +80,7 @@ final class Fetch {
         if (session != null && !found.isIncremental() && decoded.request().replicaId() >= 0) {
             followerSessions.put(connection, session.id());
         }
-        FetchRead read = new FetchRead(context, decoded, found, requestContext, timedRequest);
+        FetchRead read = new FetchRead(sources, decoded, found, requestContext, timedRequest);
         if (isClosing || read.tryRead()) {
             pendingResponse.send(read.toResponse());
             timedRequest.ended();

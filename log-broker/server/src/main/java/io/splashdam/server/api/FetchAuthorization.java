@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * Owned by the event loop that reads.
  */
 final class FetchAuthorization {
-    private final ApiContext context;
+    private final PartitionLookup lookup;
     private final Permissions permissions;
     private final boolean isReplica;
     private @Nullable RequestedTopic lastTopic;
     private ErrorCode lastError = ErrorCode.NONE;
 
-    FetchAuthorization(ApiContext context, Permissions permissions, FetchRequest request) {
-        this.context = context;
+    FetchAuthorization(PartitionLookup lookup, Permissions permissions, FetchRequest request) {
+        this.lookup = lookup;
         this.permissions = permissions;
         isReplica = request.replicaId() >= 0;
     }
@@ -39,6 +39,6 @@ final class FetchAuthorization {
                     ? ErrorCode.NONE
                     : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
         }
-        return Refusals.ofTopic(permissions, AclOperation.READ, topic.name(), context.topic(topic));
+        return Refusals.ofTopic(permissions, AclOperation.READ, topic.name(), lookup.topic(topic));
     }
 }

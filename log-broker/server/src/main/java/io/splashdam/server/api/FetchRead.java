@@ -30,7 +30,7 @@ final class FetchRead {
      */
     private static final int MAX_COPIED_BYTES = 4 << 20;
 
-    private final ApiContext context;
+    private final FetchSources sources;
     private final DecodedRequest.Fetch decoded;
     private final RequestContext requestContext;
     private final RequestTimer.TimedRequest timedRequest;
@@ -53,32 +53,33 @@ final class FetchRead {
     private long readBytes;
 
     FetchRead(
-            ApiContext context,
+            FetchSources sources,
             DecodedRequest.Fetch decoded,
             FetchSessions.SessionLookup found,
             RequestContext requestContext,
             RequestTimer.TimedRequest timedRequest) {
         FetchRequest request = decoded.request();
-        this.context = context;
+        this.sources = sources;
         this.timedRequest = timedRequest;
         this.decoded = decoded;
         this.requestContext = requestContext;
         this.session = found.session();
         this.isIncremental = found.isIncremental();
         this.wanted = session == null ? request.partitions() : session.wanted();
-        this.isolation = request.replicaId() >= 0 && context.isInterBroker()
+        this.isolation = request.replicaId() >= 0 && sources.listener().isInterBroker()
                 ? IsolationLevel.FOLLOWER
                 : request.isolationLevel() == READ_COMMITTED
                         ? IsolationLevel.READ_COMMITTED
                         : IsolationLevel.READ_UNCOMMITTED;
         int allowedBytes = Math.min(
-                context.config().fetch().maxBytes(), requestContext.throttle().maxFetchBytes());
+                sources.config().current().fetch().maxBytes(),
+                requestContext.throttle().maxFetchBytes());
         this.maxBytes = Math.min(request.maxBytes(), allowedBytes);
         this.minBytes = Math.min(request.minBytes(), maxBytes);
         this.reads = new ArrayList<>(wanted.size());
         this.replicas = new Partition[wanted.size()];
         this.throttle = isolation == IsolationLevel.FOLLOWER ? new FetchThrottle(request.replicaId()) : null;
-        this.selector = ReplicaSelector.of(context, request);
+        this.selector = ReplicaSelector.of(sources, request);
     }
 
     /** Returns how long the request waits. The wait ends early when the throttle allows withheld records. */
@@ -141,7 +142,7 @@ final class FetchRead {
             throttle.reset();
         }
         int leftBytes = maxBytes;
-        var authorization = new FetchAuthorization(context, requestContext.permissions(), decoded.request());
+        var authorization = new FetchAuthorization(sources.lookup(), requestContext.permissions(), decoded.request());
         long bytes = 0;
         boolean isUrgent = false;
         boolean isAnyHere = false;
@@ -163,7 +164,7 @@ final class FetchRead {
                 continue;
             }
             if (partition == null) {
-                ErrorCode error = context.errorOfMissing(each.topic(), each.partition());
+                ErrorCode error = sources.lookup().errorOfMissing(each.topic(), each.partition());
                 reads.add(PartitionRead.unknown(each, error));
                 // A follower may know of a new partition before its leader does.
                 isUrgent |= error == ErrorCode.NOT_LEADER_OR_FOLLOWER || isolation == IsolationLevel.FOLLOWER;
@@ -217,7 +218,7 @@ final class FetchRead {
     }
 
     private @Nullable Partition find(FetchRequest.FetchPartition each) {
-        Partition replica = context.replica(each.topic(), each.partition());
+        Partition replica = sources.lookup().replica(each.topic(), each.partition());
         if (replica == null || replica.isLeader() || decoded.request().replicaId() == FetchRequest.DEBUGGING_CONSUMER) {
             return replica;
         }
@@ -259,7 +260,7 @@ final class FetchRead {
     private Payload withheld() {
         release();
         if (session != null && !isIncremental) {
-            context.fetchSessions().remove(session.id());
+            sources.sessions().remove(session.id());
         }
         int sessionId = session != null && isIncremental ? session.id() : FetchSession.NO_SESSION;
         return FetchResponse.encode(
@@ -282,7 +283,7 @@ final class FetchRead {
     private List<NodeEndpoint> addTo(List<FetchedPartition> responses) {
         List<NodeEndpoint> endpoints = new ArrayList<>();
         int copiedBytes = 0;
-        int sendfileMinBytes = context.config().fetch().sendfileMinBytes();
+        int sendfileMinBytes = sources.config().current().fetch().sendfileMinBytes();
         for (int i = 0; i < replicas.length; i++) {
             PartitionRead read = reads.get(i);
             Partition partition = replicas[i];
@@ -305,8 +306,8 @@ final class FetchRead {
     }
 
     private void nameLeader(FetchedPartition response, List<NodeEndpoint> endpoints) {
-        PartitionImage state = context.stateOf(response.topic(), response.partition());
-        NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
+        PartitionImage state = sources.lookup().stateOf(response.topic(), response.partition());
+        NodeEndpoint leader = state == null ? null : sources.listener().endpointOf(state.leader());
         if (state != null && leader != null) {
             response.currentLeader(state.leader(), state.leaderEpoch());
             if (!endpoints.contains(leader)) {

@@ -10,12 +10,15 @@ import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.ShardPartitioner;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
@@ -34,16 +37,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires DESCRIBE on each group or transactional id.
  */
-final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData> {
+record FindCoordinator(
+        AdvertisedListener listener,
+        Supplier<ClusterImage> images,
+        Topics topics,
+        GroupCoordinator groups,
+        TransactionCoordinator transactions)
+        implements RequestHandler<FindCoordinatorRequestData> {
     private static final int FIRST_WITH_BATCHES = 4;
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
-
-    private final ApiContext context;
-
-    FindCoordinator(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -64,7 +67,6 @@ final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData
         if (allowed.isEmpty()) {
             return Futures.completed(refused(request, isBatch, refusal, reason));
         }
-        Topics topics = context.topics();
         CompletableFuture<Outcome> topic =
                 keyType == GROUP ? topics.findOrCreateOffsets() : topics.findOrCreateTransactions();
         return topic.thenApply(outcome -> response(
@@ -79,28 +81,27 @@ final class FindCoordinator implements RequestHandler<FindCoordinatorRequestData
                     ErrorCode.COORDINATOR_NOT_AVAILABLE, "Cannot create the coordinator's topic: " + topic.message());
         }
         Node node = keyType == GROUP
-                ? leaderOf(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(key))
-                : leaderOf(
-                        ClusterImage.TRANSACTIONS_TOPIC, context.transactions().partitionFor(key));
+                ? leaderOf(ClusterImage.OFFSETS_TOPIC, groups.partitionFor(key))
+                : leaderOf(ClusterImage.TRANSACTIONS_TOPIC, transactions.partitionFor(key));
         return node == null
                 ? failed(
                         ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                        "The coordinator's partition has no leader with the listener " + context.listener() + ".")
+                        "The coordinator's partition has no leader with the listener " + listener.name() + ".")
                 : new Coordinator().setNodeId(node.id()).setHost(node.host()).setPort(node.port());
     }
 
     /** Returns the leader's address for the listener of the request, or null if there is none. */
     private @Nullable Node leaderOf(String internalTopic, int partition) {
-        ClusterImage image = context.image().get();
+        ClusterImage image = images.get();
         if (!image.isCluster()) {
-            return context.node().get();
+            return listener.node();
         }
         TopicImage topic = image.topic(internalTopic);
         if (topic == null || partition == ShardPartitioner.NO_PARTITION) {
             return null;
         }
         BrokerImage leader = image.broker(image.partition(topic, partition).leader());
-        return leader == null || leader.isFenced() ? null : leader.listeners().get(context.listener());
+        return leader == null || leader.isFenced() ? null : leader.listeners().get(listener.name());
     }
 
     private static FindCoordinatorResponseData refused(

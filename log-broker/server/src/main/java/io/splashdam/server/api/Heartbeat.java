@@ -2,6 +2,7 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.classic.HeartbeatRequest;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -16,12 +17,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires READ on the group.
  */
-final class Heartbeat implements RequestHandler<HeartbeatRequestData> {
-    private final ApiContext context;
-
-    Heartbeat(ApiContext context) {
-        this.context = context;
-    }
+record Heartbeat(GroupCoordinator groups) implements RequestHandler<HeartbeatRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(HeartbeatRequestData request, RequestContext requestContext) {
@@ -30,8 +26,7 @@ final class Heartbeat implements RequestHandler<HeartbeatRequestData> {
                     new HeartbeatResponseData().setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
         }
 
-        return context.groups()
-                .heartbeat(new HeartbeatRequest(
+        return groups.heartbeat(new HeartbeatRequest(
                         request.groupId(), request.generationId(), request.memberId(), request.groupInstanceId()))
                 .thenApply(error -> new HeartbeatResponseData().setErrorCode(error.code()));
     }

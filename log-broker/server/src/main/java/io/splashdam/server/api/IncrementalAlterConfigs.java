@@ -24,12 +24,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires ALTER_CONFIGS on each topic or group, and on the cluster for brokers.
  */
-final class IncrementalAlterConfigs implements RequestHandler<IncrementalAlterConfigsRequestData> {
-    private final ConfigChanges changes;
-
-    IncrementalAlterConfigs(ApiContext context) {
-        this.changes = new ConfigChanges(context);
-    }
+record IncrementalAlterConfigs(ConfigChanges changes) implements RequestHandler<IncrementalAlterConfigsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(

@@ -2,7 +2,9 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.coordinator.transaction.InitProducerRequest;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -22,19 +24,14 @@ import org.slf4j.LoggerFactory;
  * <p>Requires WRITE on the transactional id. Without one, it requires WRITE on any topic or IDEMPOTENT_WRITE on the
  * cluster.
  */
-final class InitProducerId implements RequestHandler<InitProducerIdRequestData> {
+record InitProducerId(Controller controller, TransactionCoordinator transactions)
+        implements RequestHandler<InitProducerIdRequestData> {
     private static final short FIRST_EPOCH = 0;
     private static final short NO_EPOCH = -1;
     private static final long NO_PRODUCER_ID = -1;
     private static final int FIRST_WITH_FENCED = 4;
 
     private static final Logger log = LoggerFactory.getLogger(InitProducerId.class);
-
-    private final ApiContext context;
-
-    InitProducerId(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -54,7 +51,7 @@ final class InitProducerId implements RequestHandler<InitProducerIdRequestData> 
         if (transactionalId != null) {
             return transactional(transactionalId, request, requestContext.version());
         }
-        return context.controller().nextProducerId().handle((id, failure) -> {
+        return controller.nextProducerId().handle((id, failure) -> {
             if (failure != null) {
                 log.error("Cannot generate a producer id", failure);
                 return refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -67,7 +64,7 @@ final class InitProducerId implements RequestHandler<InitProducerIdRequestData> 
             String transactionalId, InitProducerIdRequestData request, short version) {
         InitProducerRequest requested = new InitProducerRequest(
                 transactionalId, request.transactionTimeoutMs(), request.producerId(), request.producerEpoch());
-        return context.transactions().initProducer(requested).thenApply(result -> {
+        return transactions.initProducer(requested).thenApply(result -> {
             ErrorCode error = result.error() == ErrorCode.PRODUCER_FENCED && version < FIRST_WITH_FENCED
                     ? ErrorCode.INVALID_PRODUCER_EPOCH
                     : result.error();

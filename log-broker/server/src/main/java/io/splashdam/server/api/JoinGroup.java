@@ -2,6 +2,7 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.classic.JoinRequest;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse;
 import io.splashdam.broker.coordinator.group.classic.JoinResponse.JoinedMember;
@@ -26,17 +27,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires READ on the group.
  */
-final class JoinGroup implements RequestHandler<JoinGroupRequestData> {
+record JoinGroup(GroupCoordinator groups) implements RequestHandler<JoinGroupRequestData> {
     private static final int FIRST_WITH_REBALANCE_TIMEOUT = 1;
     private static final int FIRST_WITH_KNOWN_MEMBER_ID = 4;
     private static final int FIRST_WITH_NULL_PROTOCOL = 7;
     private static final int FIRST_WITH_SKIPPED_ASSIGNMENT = 9;
-
-    private final ApiContext context;
-
-    JoinGroup(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(JoinGroupRequestData request, RequestContext requestContext) {
@@ -47,9 +42,7 @@ final class JoinGroup implements RequestHandler<JoinGroupRequestData> {
                     .setProtocolName(version < FIRST_WITH_NULL_PROTOCOL ? "" : null));
         }
 
-        return context.groups()
-                .joinGroup(toCore(request, requestContext))
-                .thenApply(response -> toWire(response, version));
+        return groups.joinGroup(toCore(request, requestContext)).thenApply(response -> toWire(response, version));
     }
 
     private static JoinRequest toCore(JoinGroupRequestData request, RequestContext requestContext) {

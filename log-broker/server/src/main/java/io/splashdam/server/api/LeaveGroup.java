@@ -2,6 +2,7 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.classic.LeaveRequest;
 import io.splashdam.broker.coordinator.group.classic.LeaveRequest.LeavingMember;
 import io.splashdam.broker.coordinator.group.classic.LeaveResponse;
@@ -25,14 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires READ on the group.
  */
-final class LeaveGroup implements RequestHandler<LeaveGroupRequestData> {
+record LeaveGroup(GroupCoordinator groups) implements RequestHandler<LeaveGroupRequestData> {
     private static final int FIRST_WITH_BATCHES = 3;
-
-    private final ApiContext context;
-
-    LeaveGroup(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(LeaveGroupRequestData request, RequestContext requestContext) {
@@ -44,8 +39,7 @@ final class LeaveGroup implements RequestHandler<LeaveGroupRequestData> {
         boolean isBatch = requestContext.version() >= FIRST_WITH_BATCHES;
         List<LeavingMember> members =
                 isBatch ? members(request) : List.of(new LeavingMember(request.memberId(), null, ""));
-        return context.groups()
-                .leaveGroup(new LeaveRequest(request.groupId(), members))
+        return groups.leaveGroup(new LeaveRequest(request.groupId(), members))
                 .thenApply(isBatch ? LeaveGroup::toWire : LeaveGroup::toSingle);
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData.ConfigResource;
@@ -20,19 +22,14 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE_CONFIGS on the cluster.
  */
-final class ListConfigResources implements RequestHandler<ListConfigResourcesRequestData> {
+record ListConfigResources(AdvertisedListener listener, Supplier<ClusterImage> images)
+        implements RequestHandler<ListConfigResourcesRequestData> {
     private static final Set<Byte> LISTED = Set.of(
             ConfigResources.TOPIC,
             ConfigResources.BROKER,
             ConfigResources.BROKER_LOGGER,
             ConfigResources.CLIENT_METRICS,
             ConfigResources.GROUP);
-
-    private final ApiContext context;
-
-    ListConfigResources(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -62,19 +59,17 @@ final class ListConfigResources implements RequestHandler<ListConfigResourcesReq
         switch (type) {
             case ConfigResources.TOPIC:
                 List<String> names = new ArrayList<>();
-                for (TopicImage topic : context.image().get().topics()) {
+                for (TopicImage topic : images.get().topics()) {
                     names.add(topic.name());
                 }
                 names.sort(null);
                 return names;
             case ConfigResources.BROKER, ConfigResources.BROKER_LOGGER:
-                return ListenerView.of(context).brokers(true).stream()
+                return listener.view().brokers(true).stream()
                         .map(broker -> String.valueOf(broker.node().id()))
                         .toList();
             case ConfigResources.GROUP:
-                return context.image().get().configuredGroups().stream()
-                        .sorted()
-                        .toList();
+                return images.get().configuredGroups().stream().sorted().toList();
             default:
                 return List.of();
         }

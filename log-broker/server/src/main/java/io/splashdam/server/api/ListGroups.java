@@ -3,6 +3,7 @@ package io.splashdam.server.api;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
 import io.splashdam.broker.coordinator.group.ListGroupsResponse;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -19,17 +20,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Without DESCRIBE on the cluster, it only returns the groups on which the client has DESCRIBE.
  */
-final class ListGroups implements RequestHandler<ListGroupsRequestData> {
-    private final ApiContext context;
-
-    ListGroups(ApiContext context) {
-        this.context = context;
-    }
+record ListGroups(GroupAdmin admin) implements RequestHandler<ListGroupsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ListGroupsRequestData request, RequestContext requestContext) {
-        return context.groups().admin()
-                .listGroups(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()))
+        return admin.listGroups(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()))
                 .thenApply(response -> toWire(response, requestContext.permissions()));
     }
 

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Requires DESCRIBE on each topic.
  */
-final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
+record ListOffsets(PartitionLookup lookup) implements RequestHandler<ListOffsetsRequestData> {
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
     private static final long MAX_TIMESTAMP = -3;
@@ -47,12 +47,6 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
     private static final long EARLIEST_PENDING_UPLOAD = -6;
 
     private static final Logger log = LoggerFactory.getLogger(ListOffsets.class);
-
-    private final ApiContext context;
-
-    ListOffsets(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(ListOffsetsRequestData request, RequestContext requestContext) {
@@ -103,9 +97,9 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
         if (!isKnown(wanted.timestamp(), version)) {
             return refused(wanted, ErrorCode.UNSUPPORTED_VERSION);
         }
-        Partition partition = context.replica(RequestedTopic.named(topic), wanted.partitionIndex());
+        Partition partition = lookup.replica(RequestedTopic.named(topic), wanted.partitionIndex());
         if (partition == null || !(partition.isLeader() || replicaId == FetchRequest.DEBUGGING_CONSUMER)) {
-            return refused(wanted, context.errorOfMissing(topic, wanted.partitionIndex()));
+            return refused(wanted, lookup.errorOfMissing(topic, wanted.partitionIndex()));
         }
         ErrorCode error = partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
         if (!error.isNone()) {
@@ -113,7 +107,7 @@ final class ListOffsets implements RequestHandler<ListOffsetsRequestData> {
         }
         if (isolationLevel == IsolationLevel.READ_COMMITTED
                 && wanted.timestamp() == LATEST
-                && context.mayBeReplaced(partition)) {
+                && lookup.mayBeReplaced(partition)) {
             return refused(wanted, ErrorCode.NOT_LEADER_OR_FOLLOWER);
         }
         try {

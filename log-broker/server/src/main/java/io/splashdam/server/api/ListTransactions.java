@@ -8,7 +8,9 @@ import io.splashdam.broker.coordinator.group.consumer.TopicRegexes;
 import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.ListedTransactions;
 import io.splashdam.broker.coordinator.transaction.Transaction;
+import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.coordinator.transaction.TransactionState;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -27,12 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It only returns the transactional ids on which the client has DESCRIBE.
  */
-final class ListTransactions implements RequestHandler<ListTransactionsRequestData> {
-    private final ApiContext context;
-
-    ListTransactions(ApiContext context) {
-        this.context = context;
-    }
+record ListTransactions(TransactionCoordinator transactions, InstantSource clock)
+        implements RequestHandler<ListTransactionsRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -43,8 +41,8 @@ final class ListTransactions implements RequestHandler<ListTransactionsRequestDa
                     new ListTransactionsResponseData().setErrorCode(ErrorCode.INVALID_REGULAR_EXPRESSION.code()));
         }
         Pattern pattern = text.isEmpty() ? null : Pattern.compile(text);
-        long nowMs = context.clock().millis();
-        return context.transactions().list().thenApply(listed -> {
+        long nowMs = clock.millis();
+        return transactions.list().thenApply(listed -> {
             var response = toWire(request, listed, pattern, nowMs);
             response.transactionStates()
                     .removeIf(each -> !requestContext

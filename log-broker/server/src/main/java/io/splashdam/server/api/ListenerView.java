@@ -36,12 +36,6 @@ final class ListenerView {
         }
     }
 
-    /** Returns the view of the current image. */
-    static ListenerView of(ApiContext context) {
-        return new ListenerView(
-                context.image().get(), context.listener(), context.node().get());
-    }
-
     ClusterImage image() {
         return image;
     }

@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicNames;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -40,18 +42,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Requires DESCRIBE on each topic; a request for all topics returns only these. Creating a topic also requires CREATE on
  * it or on the cluster.
  */
-final class Metadata implements RequestHandler<MetadataRequestData> {
+record Metadata(
+        AdvertisedListener listener, Supplier<ClusterImage> images, Topics topicOperations, DynamicBrokerConfig config)
+        implements RequestHandler<MetadataRequestData> {
     private static final int FIRST_WITH_NULL_FOR_ALL = 1;
     private static final int FIRST_WITH_IDS = 12;
 
     /** The maximum wait for the controller of a cluster. All later responses on the connection are delayed too. */
     private static final long MAX_CREATION_WAIT_MS = 1_000;
-
-    private final ApiContext context;
-
-    Metadata(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(MetadataRequestData request, RequestContext requestContext) {
@@ -66,7 +64,7 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
                 && wanted.stream().anyMatch(topic -> isById(topic) || topic.name() == null)) {
             return Futures.completed(refused(wanted));
         }
-        boolean mayCreate = request.allowAutoTopicCreation() && context.config().isAutoCreateTopicsEnabled();
+        boolean mayCreate = request.allowAutoTopicCreation() && config.current().isAutoCreateTopicsEnabled();
         List<WantedTopic> topics = List.copyOf(distinct(wanted));
         List<CompletionStage<ErrorCode>> parts = new ArrayList<>(topics.size());
         for (WantedTopic topic : topics) {
@@ -74,7 +72,7 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
         }
         return Futures.combine(parts, errorsIfMissing -> {
             // Brokers and topics come from one image, so that each leader is among the brokers.
-            ListenerView view = ListenerView.of(context);
+            ListenerView view = listener.view();
             MetadataResponseData response = cluster(view);
             for (int i = 0; i < topics.size(); i++) {
                 response.topics().add(describe(view, topics.get(i), errorsIfMissing.get(i), requestContext));
@@ -126,7 +124,7 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
     }
 
     private MetadataResponseData allTopics(short version, Permissions permissions) {
-        ListenerView view = ListenerView.of(context);
+        ListenerView view = listener.view();
         MetadataResponseData response = cluster(view);
         for (TopicImage topic : view.image().topics()) {
             if (permissions.allowsDescribing(topic.name())) {
@@ -159,7 +157,7 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
             return Futures.completed(ErrorCode.UNKNOWN_TOPIC_ID);
         }
         Permissions permissions = requestContext.permissions();
-        boolean isToCreate = mayCreate && context.topic(name) == null;
+        boolean isToCreate = mayCreate && images.get().topic(name) == null;
         if (!permissions.authorizeTopic(AclOperation.DESCRIBE, name)
                 || (isToCreate && !permissions.authorizeClusterOrTopic(AclOperation.CREATE, name))) {
             return Futures.completed(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
@@ -174,13 +172,12 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
     }
 
     private CompletionStage<ErrorCode> create(String name, RequestContext requestContext) {
-        Topics topics = context.topics();
         CompletableFuture<Outcome> creation = switch (name) {
-            case ClusterImage.OFFSETS_TOPIC -> topics.findOrCreateOffsets();
-            case ClusterImage.TRANSACTIONS_TOPIC -> topics.findOrCreateTransactions();
+            case ClusterImage.OFFSETS_TOPIC -> topicOperations.findOrCreateOffsets();
+            case ClusterImage.TRANSACTIONS_TOPIC -> topicOperations.findOrCreateTransactions();
             default -> createForClient(name, requestContext);
         };
-        if (!context.image().get().isCluster()) {
+        if (!images.get().isCluster()) {
             return creation.thenApply(
                     outcome -> outcome.isDone() || outcome.error() == ErrorCode.THROTTLING_QUOTA_EXCEEDED
                             ? ErrorCode.LEADER_NOT_AVAILABLE
@@ -197,9 +194,9 @@ final class Metadata implements RequestHandler<MetadataRequestData> {
         return requestContext
                 .throttle()
                 .mutate(
-                        context.config().numPartitions(),
+                        config.current().numPartitions(),
                         true,
-                        () -> context.topicsFor(permissions).findOrCreate(name))
+                        () -> topicOperations.onBehalfOf(permissions.caller()).findOrCreate(name))
                 .thenApply(outcome ->
                         AuditEvents.record(permissions, AuditEvents.ofRequest("Metadata", name), false, outcome));
     }

@@ -1,14 +1,17 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -26,15 +29,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires READ on the group and on each topic.
  */
-final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
+record OffsetCommit(Supplier<ClusterImage> images, GroupCoordinator groups)
+        implements RequestHandler<OffsetCommitRequestData> {
     private static final int FIRST_WITH_MEMBER_EPOCHS = 9;
     private static final int FIRST_WITH_IDS = 10;
-
-    private final ApiContext context;
-
-    OffsetCommit(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -48,7 +46,9 @@ final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
         List<PartitionCommit> commits = new ArrayList<>();
         List<OffsetCommitResponsePartition> committed = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            TopicImage found = byId ? context.topic(TopicIds.fromWire(topic.topicId())) : context.topic(topic.name());
+            TopicImage found = byId
+                    ? images.get().topic(TopicIds.fromWire(topic.topicId()))
+                    : images.get().topic(topic.name());
             ErrorCode refusal = ofRequest.isNone()
                     ? Refusals.ofTopic(permissions, AclOperation.READ, byId ? null : topic.name(), found)
                     : ofRequest;
@@ -72,8 +72,7 @@ final class OffsetCommit implements RequestHandler<OffsetCommitRequestData> {
         if (commits.isEmpty()) {
             return Futures.completed(response);
         }
-        return context.groups()
-                .commitOffsets(toCore(request, commits, requestContext.version()))
+        return groups.commitOffsets(toCore(request, commits, requestContext.version()))
                 .thenApply(result -> {
                     for (int i = 0; i < committed.size(); i++) {
                         committed.get(i).setErrorCode(result.errors().get(i).code());

@@ -1,12 +1,15 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
@@ -21,12 +24,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DELETE on the group and READ on each topic.
  */
-final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
-    private final ApiContext context;
-
-    OffsetDelete(ApiContext context) {
-        this.context = context;
-    }
+record OffsetDelete(Supplier<ClusterImage> images, GroupCoordinator groups)
+        implements RequestHandler<OffsetDeleteRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -40,7 +39,7 @@ final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
         List<OffsetKey> keys = new ArrayList<>();
         List<OffsetDeleteResponsePartition> requested = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : request.topics()) {
-            TopicImage found = context.topic(topic.name());
+            TopicImage found = images.get().topic(topic.name());
             boolean isAllowed = requestContext.permissions().authorizeTopic(AclOperation.READ, topic.name());
             OffsetDeleteResponseTopic topicResponse = new OffsetDeleteResponseTopic().setName(topic.name());
             response.topics().add(topicResponse);
@@ -62,7 +61,7 @@ final class OffsetDelete implements RequestHandler<OffsetDeleteRequestData> {
         if (request.groupId().isEmpty()) {
             return Futures.completed(new OffsetDeleteResponseData().setErrorCode(ErrorCode.INVALID_GROUP_ID.code()));
         }
-        return context.groups().deleteOffsets(request.groupId(), keys).thenApply(result -> {
+        return groups.deleteOffsets(request.groupId(), keys).thenApply(result -> {
             if (!result.error().isNone()) {
                 return new OffsetDeleteResponseData()
                         .setErrorCode(result.error().code());

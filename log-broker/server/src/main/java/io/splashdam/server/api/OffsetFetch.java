@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest.OffsetKey;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
@@ -38,16 +39,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires DESCRIBE on the group and on each topic. A request for all topics returns only the allowed ones.
  */
-final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
+record OffsetFetch(PartitionLookup lookup, GroupCoordinator coordinator)
+        implements RequestHandler<OffsetFetchRequestData> {
     private static final int FIRST_WITH_ERROR = 2;
     private static final int FIRST_WITH_GROUPS = 8;
     private static final int FIRST_WITH_IDS = 10;
-
-    private final ApiContext context;
-
-    OffsetFetch(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(OffsetFetchRequestData request, RequestContext requestContext) {
@@ -79,7 +75,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
     }
 
     private CompletionStage<FetchOffsetsResponse> fetch(FetchOffsetsRequest request) {
-        return context.groups()
+        return coordinator
                 .fetchOffsets(request)
                 .thenApply(
                         result -> request.requireStable() && result.error().isNone() && mayBeReplaced(request.groupId())
@@ -88,8 +84,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
     }
 
     private boolean mayBeReplaced(String groupId) {
-        return context.mayBeReplaced(
-                context.partition(ClusterImage.OFFSETS_TOPIC, context.groups().partitionFor(groupId)));
+        return lookup.mayBeReplaced(lookup.partition(ClusterImage.OFFSETS_TOPIC, coordinator.partitionFor(groupId)));
     }
 
     // ---- Versions 1 to 7: one group
@@ -108,7 +103,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
     }
 
     private @Nullable UUID idOf(String topic) {
-        TopicImage found = context.topic(topic);
+        TopicImage found = lookup.topic(topic);
         return found == null ? null : found.id();
     }
 
@@ -193,7 +188,7 @@ final class OffsetFetch implements RequestHandler<OffsetFetchRequestData> {
         }
         List<OffsetKey> keys = new ArrayList<>();
         for (OffsetFetchRequestTopics topic : topics) {
-            TopicImage found = byId ? context.topic(TopicIds.fromWire(topic.topicId())) : null;
+            TopicImage found = byId ? lookup.topic(TopicIds.fromWire(topic.topicId())) : null;
             if (!byId) {
                 addKeys(keys, topic.name(), idOf(topic.name()), topic.partitionIndexes());
             } else if (found != null) {

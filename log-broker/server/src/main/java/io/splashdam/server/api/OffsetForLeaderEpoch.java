@@ -21,12 +21,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires DESCRIBE on each topic, or CLUSTER_ACTION.
  */
-final class OffsetForLeaderEpoch implements RequestHandler<OffsetForLeaderEpochRequestData> {
-    private final ApiContext context;
-
-    OffsetForLeaderEpoch(ApiContext context) {
-        this.context = context;
-    }
+record OffsetForLeaderEpoch(PartitionLookup lookup) implements RequestHandler<OffsetForLeaderEpochRequestData> {
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -54,10 +49,10 @@ final class OffsetForLeaderEpoch implements RequestHandler<OffsetForLeaderEpochR
 
     private EpochEndOffset endOf(String topic, OffsetForLeaderPartition wanted) {
         EpochEndOffset response = new EpochEndOffset().setPartition(wanted.partition());
-        Partition partition = context.partition(topic, wanted.partition());
+        Partition partition = lookup.partition(topic, wanted.partition());
         if (partition == null) {
             return response.setErrorCode(
-                    context.errorOfMissing(topic, wanted.partition()).code());
+                    lookup.errorOfMissing(topic, wanted.partition()).code());
         }
         ErrorCode error = partition.checkLeaderEpoch(wanted.currentLeaderEpoch());
         if (!error.isNone()) {

@@ -5,6 +5,8 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.record.BatchCheck;
 import io.splashdam.broker.record.BatchCheckResult;
@@ -12,6 +14,7 @@ import io.splashdam.broker.record.BatchRules;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.CompressionConversion;
 import io.splashdam.broker.ring.PartitionBatches;
+import io.splashdam.broker.ring.Ring;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.PendingResponse;
@@ -21,6 +24,7 @@ import io.splashdam.server.wire.ProduceRequest;
 import io.splashdam.server.wire.ProduceResponse;
 import io.splashdam.server.wire.ProduceResponse.RecordError;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +49,11 @@ final class Produce {
     private static final short NONE = 0;
     private static final short LEADER = 1;
 
-    private final ApiContext context;
+    private final PartitionLookup lookup;
+    private final AdvertisedListener listener;
+    private final Ring ring;
+    private final TransactionVerifier verifier;
+    private final InstantSource clock;
     private final TopicRules rules;
 
     /** Buffers for validation and conversion. Each event loop has its own. */
@@ -58,9 +66,19 @@ final class Produce {
         private final CompressionConversion conversion = new CompressionConversion(Integer.MAX_VALUE - 8);
     }
 
-    Produce(ApiContext context) {
-        this.context = context;
-        this.rules = new TopicRules(context.dynamicConfig());
+    Produce(
+            PartitionLookup lookup,
+            AdvertisedListener listener,
+            Ring ring,
+            TransactionVerifier verifier,
+            DynamicBrokerConfig config,
+            InstantSource clock) {
+        this.lookup = lookup;
+        this.listener = listener;
+        this.ring = ring;
+        this.verifier = verifier;
+        this.clock = clock;
+        this.rules = new TopicRules(config);
     }
 
     /** Validates a request and appends its batches. Takes ownership of {@code frame}, which contains the records. */
@@ -83,15 +101,7 @@ final class Produce {
             throw unexpected;
         }
         new ProduceInFlight(
-                        connection,
-                        pendingResponse,
-                        frame,
-                        decoded,
-                        response,
-                        rows,
-                        transaction,
-                        context.ring(),
-                        timedRequest)
+                        connection, pendingResponse, frame, decoded, response, rows, transaction, ring, timedRequest)
                 .start(throttleMs);
     }
 
@@ -99,7 +109,7 @@ final class Produce {
             ProduceRequest request, @Nullable PartitionBatches[] rows, ProduceResponse response) {
         String id = request.transactionalId();
         ProducedTransaction transaction =
-                id == null ? null : ProducedTransaction.of(context.verifier(), id, request.version(), rows);
+                id == null ? null : ProducedTransaction.of(verifier, id, request.version(), rows);
         if (transaction != null) {
             for (int row = 0; row < rows.length; row++) {
                 PartitionBatches append = rows[row];
@@ -123,7 +133,7 @@ final class Produce {
             ProduceRequest request, ProduceResponse response, Permissions permissions) {
         @Nullable
         PartitionBatches[] rows = new PartitionBatches[request.partitions().size()];
-        long nowMs = context.clock().millis();
+        long nowMs = clock.millis();
         String id = request.transactionalId();
         boolean isAllowed = id == null || permissions.authorizeTransaction(AclOperation.WRITE, id);
         for (int row = 0; row < rows.length; row++) {
@@ -139,14 +149,14 @@ final class Produce {
     private @Nullable PartitionBatches check(
             ProduceRequest request, int row, ProduceResponse response, Permissions permissions, long nowMs) {
         ProduceRequest.ProducePartition wanted = request.partitions().get(row);
-        TopicImage topic = context.topic(wanted.topic());
+        TopicImage topic = lookup.topic(wanted.topic());
         ErrorCode refusal =
                 Refusals.ofTopic(permissions, AclOperation.WRITE, wanted.topic().name(), topic);
         if (!refusal.isNone()) {
             response.fail(row, refusal, null);
             return null;
         }
-        Partition partition = topic == null ? null : context.partitions().leader(topic.id(), wanted.partition());
+        Partition partition = lookup.partition(topic, wanted.partition());
         if (topic == null || partition == null) {
             refuseMissing(wanted, row, response);
             return null;
@@ -171,9 +181,9 @@ final class Produce {
 
     /** Names the leader if there is another one, so that the producer retries there without a delay (KIP-951). */
     private void refuseMissing(ProduceRequest.ProducePartition wanted, int row, ProduceResponse response) {
-        ErrorCode error = context.errorOfMissing(wanted.topic(), wanted.partition());
-        PartitionImage state = context.stateOf(wanted.topic(), wanted.partition());
-        NodeEndpoint leader = state == null ? null : context.endpointOf(state.leader());
+        ErrorCode error = lookup.errorOfMissing(wanted.topic(), wanted.partition());
+        PartitionImage state = lookup.stateOf(wanted.topic(), wanted.partition());
+        NodeEndpoint leader = state == null ? null : listener.endpointOf(state.leader());
         if (error == ErrorCode.NOT_LEADER_OR_FOLLOWER && state != null && leader != null) {
             response.failWithLeader(row, error, state.leader(), state.leaderEpoch());
             response.endpoints(List.of(leader));

@@ -18,29 +18,29 @@ final class ReplicaSelector {
     /** The result if this broker answers the request itself. */
     static final int THIS_BROKER = -1;
 
-    private final ApiContext context;
+    private final FetchSources sources;
     private final ControlPlane controlPlane;
     private final String rack;
     private final boolean isInRack;
     private final boolean isRackAware;
 
-    private ReplicaSelector(ApiContext context, ControlPlane controlPlane, String rack) {
-        this.context = context;
+    private ReplicaSelector(FetchSources sources, ControlPlane controlPlane, String rack) {
+        this.sources = sources;
         this.controlPlane = controlPlane;
         this.rack = rack;
-        ClusterConfig cluster = context.config().cluster();
-        isInRack = rack.equals(context.config().rack());
+        ClusterConfig cluster = sources.config().current().cluster();
+        isInRack = rack.equals(sources.config().current().rack());
         isRackAware = cluster != null && cluster.isRackAware();
     }
 
     /** Returns null unless the request is that of a consumer with a rack, and this broker belongs to a cluster. */
-    static @Nullable ReplicaSelector of(ApiContext context, FetchRequest request) {
-        ControlPlane controlPlane = context.controlPlane();
+    static @Nullable ReplicaSelector of(FetchSources sources, FetchRequest request) {
+        ControlPlane controlPlane = sources.controlPlane();
         return controlPlane == null
                         || request.replicaId() != FetchRequest.CONSUMER
                         || request.rackId().isEmpty()
                 ? null
-                : new ReplicaSelector(context, controlPlane, request.rackId());
+                : new ReplicaSelector(sources, controlPlane, request.rackId());
     }
 
     /**
@@ -70,7 +70,7 @@ final class ReplicaSelector {
      * an error instead, because its metadata is outdated.
      */
     int preferredLeader(FetchRequest.FetchPartition wanted) {
-        PartitionImage state = context.stateOf(wanted.topic(), wanted.partition());
+        PartitionImage state = sources.lookup().stateOf(wanted.topic(), wanted.partition());
         int epoch = wanted.currentLeaderEpoch();
         return isInRack && state != null && (epoch < 0 || epoch == state.leaderEpoch())
                 ? ifReachable(state.leader())
@@ -78,6 +78,9 @@ final class ReplicaSelector {
     }
 
     private int ifReachable(int brokerId) {
-        return brokerId == context.config().nodeId() || context.endpointOf(brokerId) == null ? THIS_BROKER : brokerId;
+        return brokerId == sources.config().current().nodeId()
+                        || sources.listener().endpointOf(brokerId) == null
+                ? THIS_BROKER
+                : brokerId;
     }
 }

@@ -1,8 +1,10 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupAdmin;
 import io.splashdam.broker.coordinator.group.consumer.GroupError;
 import io.splashdam.broker.coordinator.group.streams.GroupTask;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Assignment;
@@ -42,20 +45,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires DESCRIBE on each group and on the topics of its topology.
  */
-final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeRequestData> {
+record StreamsGroupDescribe(Supplier<ClusterImage> images, GroupAdmin admin)
+        implements RequestHandler<StreamsGroupDescribeRequestData> {
     private static final byte DESCRIPTION_NOT_STORED = 1;
-
-    private final ApiContext context;
-
-    StreamsGroupDescribe(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             StreamsGroupDescribeRequestData request, RequestContext requestContext) {
         StreamsGroupDescribeResponseData response = new StreamsGroupDescribeResponseData();
-        if (!StreamsGroupHeartbeat.isEnabled(context)) {
+        if (!StreamsGroupHeartbeat.isEnabled(images.get())) {
             GroupError disabled = StreamsGroupHeartbeat.DISABLED;
             request.groupIds().forEach(id -> response.groups().add(failed(id, disabled.error(), disabled.message())));
             return Futures.completed(response);
@@ -63,7 +61,7 @@ final class StreamsGroupDescribe implements RequestHandler<StreamsGroupDescribeR
         Permissions permissions = requestContext.permissions();
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groupIds());
         ids.refused().forEach(id -> response.groups().add(failed(id, ErrorCode.GROUP_AUTHORIZATION_FAILED, null)));
-        return context.groups().admin().describeStreamsGroups(ids.allowed()).thenApply(groups -> {
+        return admin.describeStreamsGroups(ids.allowed()).thenApply(groups -> {
             groups.forEach(group -> response.groups().add(describe(group, request, permissions)));
             return response;
         });

@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.config.TopicNames;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.consumer.GroupError;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
@@ -13,6 +14,7 @@ import io.splashdam.server.wire.Feature;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Requires READ on the group and DESCRIBE on the topics of the topology. Internal topics are only created with CREATE
  * on each of them or on the cluster.
  */
-final class StreamsGroupHeartbeat implements RequestHandler<StreamsGroupHeartbeatRequestData> {
+record StreamsGroupHeartbeat(Supplier<ClusterImage> images, GroupCoordinator groups, StreamsTopicCreation topicCreation)
+        implements RequestHandler<StreamsGroupHeartbeatRequestData> {
     /** The error of a cluster that was created without the streams protocol, or in which it was disabled. */
     static final GroupError DISABLED = new GroupError(
             ErrorCode.UNSUPPORTED_VERSION,
@@ -37,16 +40,8 @@ final class StreamsGroupHeartbeat implements RequestHandler<StreamsGroupHeartbea
     private static final Set<String> BROKERS_TOPICS =
             Set.of(ClusterImage.OFFSETS_TOPIC, ClusterImage.TRANSACTIONS_TOPIC, "__share_group_state");
 
-    private final ApiContext context;
-    private final StreamsTopicCreation topicCreation;
-
-    StreamsGroupHeartbeat(ApiContext context) {
-        this.context = context;
-        this.topicCreation = new StreamsTopicCreation(context);
-    }
-
-    static boolean isEnabled(ApiContext context) {
-        return Feature.STREAMS_VERSION.finalizedLevel(context.image().get()) > 0;
+    static boolean isEnabled(ClusterImage image) {
+        return Feature.STREAMS_VERSION.finalizedLevel(image) > 0;
     }
 
     @Override
@@ -58,7 +53,7 @@ final class StreamsGroupHeartbeat implements RequestHandler<StreamsGroupHeartbea
             return Futures.completed(StreamsHeartbeatMessages.toWire(refusal, requestContext.version()));
         }
         RequestThrottle throttle = requestContext.throttle().forLaterMutations();
-        return context.groups().streamsHeartbeat(request).thenCompose(response -> {
+        return groups.streamsHeartbeat(request).thenCompose(response -> {
             StreamsGroupHeartbeatResponseData wire =
                     StreamsHeartbeatMessages.toWire(response, requestContext.version());
             return response.missingTopics().isEmpty()
@@ -70,7 +65,7 @@ final class StreamsGroupHeartbeat implements RequestHandler<StreamsGroupHeartbea
     }
 
     private @Nullable StreamsHeartbeatResponse refusal(StreamsHeartbeatRequest request, Permissions permissions) {
-        if (!isEnabled(context)) {
+        if (!isEnabled(images.get())) {
             return StreamsHeartbeatResponse.failed(DISABLED);
         }
         if (!permissions.authorizeGroup(AclOperation.READ, request.groupId())) {

@@ -7,6 +7,7 @@ import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.controller.Topics.NewTopic;
 import io.splashdam.broker.coordinator.group.streams.GroupTopology.InternalTopic;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -23,12 +24,12 @@ final class StreamsTopicCreation {
 
     private static final int MAX_ERRORS_IN_STATUS = 3;
 
-    private final ApiContext context;
+    private final Topics topicOperations;
     private final RejectedTopicLog rejectedTopicLog;
 
-    StreamsTopicCreation(ApiContext context) {
-        this.context = context;
-        this.rejectedTopicLog = new RejectedTopicLog(context.clock());
+    StreamsTopicCreation(Topics topicOperations, InstantSource clock) {
+        this.topicOperations = topicOperations;
+        this.rejectedTopicLog = new RejectedTopicLog(clock);
     }
 
     /** Completes with a sentence about the topics that cannot be created, or with an empty text. */
@@ -62,7 +63,7 @@ final class StreamsTopicCreation {
         return throttle.mutate(
                         topic.partitions(),
                         true,
-                        () -> context.topicsFor(permissions).create(newTopic, false))
+                        () -> topicOperations.onBehalfOf(permissions.caller()).create(newTopic, false))
                 .thenApply(outcome -> errorOf(topic.name(), outcome, requestContext))
                 .completeOnTimeout("", MAX_WAIT_MS, TimeUnit.MILLISECONDS);
     }

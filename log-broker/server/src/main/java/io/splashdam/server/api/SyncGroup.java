@@ -2,6 +2,7 @@ package io.splashdam.server.api;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest;
 import io.splashdam.broker.coordinator.group.classic.SyncRequest.MemberAssignment;
 import io.splashdam.broker.coordinator.group.classic.SyncResponse;
@@ -22,15 +23,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires READ on the group.
  */
-final class SyncGroup implements RequestHandler<SyncGroupRequestData> {
+record SyncGroup(GroupCoordinator groups) implements RequestHandler<SyncGroupRequestData> {
     /** First version in which members send the protocol type and name (KIP-559). */
     private static final short FIRST_WITH_PROTOCOL = 5;
-
-    private final ApiContext context;
-
-    SyncGroup(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(SyncGroupRequestData request, RequestContext requestContext) {
@@ -48,8 +43,7 @@ final class SyncGroup implements RequestHandler<SyncGroupRequestData> {
         for (SyncGroupRequestAssignment each : request.assignments()) {
             assignments.add(new MemberAssignment(each.memberId(), each.assignment()));
         }
-        return context.groups()
-                .syncGroup(new SyncRequest(
+        return groups.syncGroup(new SyncRequest(
                         request.groupId(),
                         request.generationId(),
                         request.memberId(),

@@ -1,16 +1,20 @@
 package io.splashdam.server.api;
 
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.broker.coordinator.group.offset.CommitResponse;
+import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.routing.TransactionalWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
@@ -29,16 +33,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires WRITE on the transactional id, and READ on the group and on each topic.
  */
-final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData> {
+record TxnOffsetCommit(Supplier<ClusterImage> images, Topics topics, TransactionVerifier verifier)
+        implements RequestHandler<TxnOffsetCommitRequestData> {
     private static final int FIRST_WITH_ABORTABLE = 4;
     private static final int FIRST_THAT_ADDS = 5;
     private static final int FIRST_WITH_IDS = 6;
-
-    private final ApiContext context;
-
-    TxnOffsetCommit(ApiContext context) {
-        this.context = context;
-    }
 
     /** The offsets of existing partitions, and the parts of the response that belong to them. */
     private record Commits(
@@ -61,8 +60,7 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
         if (request.groupId().isEmpty()) {
             return Futures.completed(commits.failed(ErrorCode.INVALID_GROUP_ID));
         }
-        return context.topics()
-                .findOrCreateOffsets()
+        return topics.findOrCreateOffsets()
                 .thenCompose(topic -> topic.isDone()
                         ? commit(request, commits, requestContext.version())
                         : Futures.completed(commits.failed(ErrorCode.COORDINATOR_NOT_AVAILABLE)));
@@ -73,7 +71,9 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
                 Refusals.ofTransactionalOffsets(permissions, request.transactionalId(), request.groupId());
         Commits commits = new Commits(new TxnOffsetCommitResponseData(), new ArrayList<>(), new ArrayList<>());
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-            TopicImage found = byId ? context.topic(TopicIds.fromWire(topic.topicId())) : context.topic(topic.name());
+            TopicImage found = byId
+                    ? images.get().topic(TopicIds.fromWire(topic.topicId()))
+                    : images.get().topic(topic.name());
             ErrorCode refusal = ofRequest.isNone()
                     ? Refusals.ofTopic(permissions, AclOperation.READ, byId ? null : topic.name(), found)
                     : ofRequest;
@@ -119,9 +119,7 @@ final class TxnOffsetCommit implements RequestHandler<TxnOffsetCommitRequestData
                 commits.offsets());
         TransactionalWriter writer = new TransactionalWriter(
                 request.transactionalId(), request.producerId(), request.producerEpoch(), version >= FIRST_THAT_ADDS);
-        return context.verifier()
-                .commitOffsets(writer, commit)
-                .thenApply(committed -> response(commits, committed, version));
+        return verifier.commitOffsets(writer, commit).thenApply(committed -> response(commits, committed, version));
     }
 
     private static TxnOffsetCommitResponseData response(Commits commits, CommitResponse committed, short version) {

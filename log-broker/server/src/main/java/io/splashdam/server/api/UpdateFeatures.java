@@ -1,10 +1,13 @@
 package io.splashdam.server.api;
 
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.FeatureChange;
 import io.splashdam.server.wire.Feature;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
@@ -24,14 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requires ALTER on the cluster.
  */
-final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> {
+record UpdateFeatures(Supplier<ClusterImage> images, Controller controller)
+        implements RequestHandler<UpdateFeaturesRequestData> {
     private static final int FIRST_WITH_TYPES = 1;
-
-    private final ApiContext context;
-
-    UpdateFeatures(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -51,9 +49,8 @@ final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> 
         if (toSet == null) {
             return Futures.completed(done(request));
         }
-        CompletionStage<Outcome> set = context.controller()
-                .setTransactionVersion(
-                        toSet.maxVersionLevel(), changeOf(toSet, requestContext.version()), request.validateOnly());
+        CompletionStage<Outcome> set = controller.setTransactionVersion(
+                toSet.maxVersionLevel(), changeOf(toSet, requestContext.version()), request.validateOnly());
         return set.thenApply(outcome -> outcome.isDone() ? done(request) : refused(outcome.error(), outcome.message()));
     }
 
@@ -63,7 +60,7 @@ final class UpdateFeatures implements RequestHandler<UpdateFeaturesRequestData> 
         boolean isThere = feature != null && level >= feature.minLevel() && level <= feature.maxLevel();
         if (!isThere) {
             return "Feature " + update.feature() + " cannot be set to level " + level + ": node "
-                    + context.image().get().nodeId() + " " + supported(feature) + ".";
+                    + images.get().nodeId() + " " + supported(feature) + ".";
         }
         boolean isKnown = version < FIRST_WITH_TYPES || update.upgradeType() >= 1 && update.upgradeType() <= 3;
         return isKnown ? null : "Upgrade type " + update.upgradeType() + " is not one of 1, 2 and 3.";

@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.TransactionWrite;
+import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -25,14 +26,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  *
  * <p>Requires CLUSTER_ACTION or ALTER on the cluster.
  */
-final class WriteTxnMarkers implements RequestHandler<WriteTxnMarkersRequestData> {
+record WriteTxnMarkers(MarkerWriter markers) implements RequestHandler<WriteTxnMarkersRequestData> {
     private static final int VERSION_2 = 2;
-
-    private final ApiContext context;
-
-    WriteTxnMarkers(ApiContext context) {
-        this.context = context;
-    }
 
     @Override
     public CompletionStage<? extends ApiMessage> handle(
@@ -71,7 +66,7 @@ final class WriteTxnMarkers implements RequestHandler<WriteTxnMarkersRequestData
         for (int partition : topic.partitionIndexes()) {
             CompletionStage<ErrorCode> written = !isAllowed
                     ? Futures.completed(ErrorCode.CLUSTER_AUTHORIZATION_FAILED)
-                    : context.markers().write(new TopicPartition(topic.name(), partition), endMarker);
+                    : markers.write(new TopicPartition(topic.name(), partition), endMarker);
             partitions.add(written.thenApply(error -> new WritableTxnMarkerPartitionResult()
                     .setPartitionIndex(partition)
                     .setErrorCode(error.code())));

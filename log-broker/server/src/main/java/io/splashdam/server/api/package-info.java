@@ -1,6 +1,6 @@
 /**
  * Implements Kafka's APIs, one file for each. A class receives a decoded request and returns the response. {@link
- * io.splashdam.server.api.ApiRouter} lists all APIs.
+ * io.splashdam.server.api.ApiRouter} lists all APIs, and passes each class the components that it uses.
  *
  * <pre>
  *   net ─frame─► ApiRouter ─► Produce ─────────► ring        responses are sent through the connection,

@@ -1,0 +1,18 @@
+package io.splashdam.server.api;
+
+import io.splashdam.broker.ControlPlane;
+import io.splashdam.broker.config.DynamicBrokerConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what each read of a {@link Fetch} request needs.
+ *
+ * @param sessions the fetch sessions of all listeners
+ * @param controlPlane the connection to the controllers of the cluster; null on a single node
+ */
+record FetchSources(
+        PartitionLookup lookup,
+        AdvertisedListener listener,
+        FetchSessions sessions,
+        DynamicBrokerConfig config,
+        @Nullable ControlPlane controlPlane) {}
