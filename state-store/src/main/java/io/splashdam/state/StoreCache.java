@@ -14,10 +14,13 @@ import java.util.Arrays;
  * array. An entry keeps its slot until {@link #trim}. Entries are dropped by copying the remaining ones, so there is no
  * fragmentation.
  *
- * <pre> table  [ hash | slot+1 ]   linear probing; 0 is free slot   keyAt keyLength valueAt valueLength valueRoom marks
- * beforeAt committedLength      before: the last committed value arena  ..key bytes, value bytes..key bytes, value
- * bytes..
+ * <pre>
+ *   table    [ hash | slot+1 ]   linear probing; 0 is free
+ *   fields   keyAt keyLength valueAt valueLength valueCapacity marks beforeAt beforeLength   for each slot
+ *   arena    ..key bytes, value bytes..key bytes, value bytes..
  * </pre>
+ *
+ * <p>The last two fields of a slot locate its last committed value.
  */
 final class StoreCache {
     /** The value length of a key that has no value. */
