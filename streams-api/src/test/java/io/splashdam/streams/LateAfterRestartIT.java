@@ -4,8 +4,8 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
