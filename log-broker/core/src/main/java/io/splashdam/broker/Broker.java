@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.splashdam.broker.access.AuditLog;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -68,7 +69,7 @@ public final class Broker implements AutoCloseable {
     private final BrokerSecurity security;
     private final List<Consumer<ClusterImage>> imageListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
-    private volatile boolean closed;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     /** The factory for listeners, loaded when the first listener is opened. Guarded by {@link #toClose}. */
     private @Nullable ListenerFactory listenerFactory;
@@ -382,10 +383,9 @@ public final class Broker implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (closed) {
+        if (isClosed.getAndSet(true)) {
             return;
         }
-        closed = true;
         monitoring.onStopping();
         long sinceMs = clock.millis();
         if (clusterClient != null) {
