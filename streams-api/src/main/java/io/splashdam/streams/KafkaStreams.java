@@ -527,7 +527,8 @@ public class KafkaStreams implements AutoCloseable {
 
     /**
      * Waits until all records that are in the source topics now have been processed and committed, and the stores
-     * have been restored. It does not wait for later records of global stores. Returns false on timeout, or if the
+     * have been restored. This includes what they cause in topics that the topology both writes and reads, but not
+     * later records of global stores. Returns false on timeout, or if the
      * application has ended.
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {

@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.locks.LockSupport;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what a short program leaves to the library: topics, the state directory and the order of closing. */
 class EmbeddedAppIT {
+    private static final long SLOW_NS = 100_000_000;
     private static final StreamsConfig CONFIG = StreamsConfig.of("app")
             .with("create.missing.topics", true)
             .with("default.key.serde", Serdes.String())
@@ -64,6 +66,23 @@ class EmbeddedAppIT {
                     .containsExactlyInAnyOrder("in", "out", "orders", "prices", "priced", "dead");
             assertThat(rig.client.isCompacted("prices")).isTrue();
             assertThat(rig.client.isCompacted("orders")).isFalse();
+        }
+    }
+
+    @Test
+    void catchingUpIncludesTheTopicsThatATopologyWritesForItself() throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("first", "second");
+            rig.lines.writeByKey("in", "k", "v");
+            KafkaStreams streams = rig.start(Rig.Mode.EMBEDDED, builder -> {
+                builder.stream("in").peek((key, value) -> LockSupport.parkNanos(SLOW_NS)).to("first");
+                builder.stream("first").peek((key, value) -> LockSupport.parkNanos(SLOW_NS)).to("second");
+                builder.stream("second").peek((key, value) -> LockSupport.parkNanos(SLOW_NS)).to("out");
+            });
+
+            Rig.catchUp(streams);
+
+            assertThat(rig.lines.values("out")).containsExactly("v");
         }
     }
 

@@ -83,14 +83,13 @@ class LifeIT {
             app.start();
             lines.write(0, "a b");
             await().atMost(Duration.ofSeconds(20)).until(() -> app.state() == State.RUNNING);
-            for (int turn = 0; turn < 5; turn++) { // each question is answered by a turn of its loop
+            for (int turn = 0; turn < 5; turn++) {
                 assertThat(WordCountAppIT.table(app)).isEmpty();
             }
             assertThat(app.isPaused()).isTrue();
             app.resume();
             awaitTable(app, Map.of("a", 1L, "b", 1L));
             app.pause();
-            assertThat(WordCountAppIT.table(app)).hasSize(2); // its turn has ended
             lines.write(0, "c");
             for (int turn = 0; turn < 5; turn++) {
                 assertThat(WordCountAppIT.table(app)).hasSize(2);

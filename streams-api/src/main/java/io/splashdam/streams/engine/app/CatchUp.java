@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
@@ -43,13 +45,22 @@ public record CatchUp(Lifecycle app) {
         return topics;
     }
 
+    /** Returns the topics that the tasks read, and that they may also write. */
     private Set<String> topicsBetween(ProcessorTopology resolved) {
-        if (app.context().exchange() == Exchange.LOCAL) {
-            return Set.of();
+        Set<String> read = topicsOfTasks(resolved);
+        Set<String> between = new HashSet<>();
+        for (SubTopology part : resolved.subTopologies()) {
+            for (SinkNode sink : part.sinks()) {
+                if (sink.topicExtractor() != null) {
+                    between.addAll(read);
+                } else if (read.contains(sink.topic())) {
+                    between.add(sink.topic());
+                } else if (resolved.isRepartition(sink.topic()) && app.context().exchange() == Exchange.TOPIC) {
+                    between.add(Exchange.physical(app.context().applicationId(), sink.topic()));
+                }
+            }
         }
-        return resolved.repartitions().stream()
-                .map(each -> Exchange.physical(app.context().applicationId(), each.topic()))
-                .collect(Collectors.toSet());
+        return between;
     }
 
     private boolean awaitCommitted(Set<String> topics, long deadlineNs) throws InterruptedException {

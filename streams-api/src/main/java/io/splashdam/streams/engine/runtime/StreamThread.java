@@ -240,7 +240,7 @@ public final class StreamThread {
             if (tasks.isStandby()) {
                 standBy();
             } else {
-                cycle.run(isPaused);
+                cycle.run(() -> isPaused);
             }
         }
         finishRebalance(cycle);
@@ -251,7 +251,7 @@ public final class StreamThread {
         long endMs = clock.millis() + MAX_CLOSING_REBALANCE_MS;
         while (!tasks.canCommit() && engine.hasUncommittedOutputs() && clock.millis() < endMs) {
             startReadyTasks();
-            cycle.run(true);
+            cycle.run(() -> true);
         }
     }
 

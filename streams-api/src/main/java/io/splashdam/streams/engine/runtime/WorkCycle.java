@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import java.util.function.BooleanSupplier;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.runtime.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.runtime.CommitSchedule.Step;
@@ -32,12 +33,14 @@ final class WorkCycle {
         this.metrics = metrics;
     }
 
-    /** @param isPausing true if what has been processed is committed, and nothing else is processed */
-    void run(boolean isPausing) {
-        isPaused = isPausing;
+    /** @param isPausing returns true if what has been processed is committed, and nothing else is processed */
+    void run(BooleanSupplier isPausing) {
+        isPaused = isPausing.getAsBoolean();
         metrics.begin();
         punctuate();
         boolean hasRead = poll();
+        // The poll may have waited for a record that was written after the pause.
+        isPaused |= isPausing.getAsBoolean();
         process();
         commitIfDue(hasRead);
     }
