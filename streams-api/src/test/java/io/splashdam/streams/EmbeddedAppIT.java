@@ -2,11 +2,11 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.locks.LockSupport;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
@@ -75,9 +75,15 @@ class EmbeddedAppIT {
             rig.create("first", "second");
             rig.lines.writeByKey("in", "k", "v");
             KafkaStreams streams = rig.start(Rig.Mode.EMBEDDED, builder -> {
-                builder.stream("in").peek((key, value) -> LockSupport.parkNanos(SLOW_NS)).to("first");
-                builder.stream("first").peek((key, value) -> LockSupport.parkNanos(SLOW_NS)).to("second");
-                builder.stream("second").peek((key, value) -> LockSupport.parkNanos(SLOW_NS)).to("out");
+                builder.stream("in")
+                        .peek((key, value) -> LockSupport.parkNanos(SLOW_NS))
+                        .to("first");
+                builder.stream("first")
+                        .peek((key, value) -> LockSupport.parkNanos(SLOW_NS))
+                        .to("second");
+                builder.stream("second")
+                        .peek((key, value) -> LockSupport.parkNanos(SLOW_NS))
+                        .to("out");
             });
 
             Rig.catchUp(streams);

@@ -1,16 +1,15 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.runtime.EndOffsetCheck;
 import io.splashdam.streams.engine.runtime.Exchange;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
 public record CatchUp(Lifecycle app) {

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.runtime;
 
-import java.util.function.BooleanSupplier;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.runtime.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.runtime.CommitSchedule.Step;
 import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
 
 /**
  * Does one round of a stream thread's work: punctuate, poll, process, commit. A round takes at most {@value

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Compares user-defined processors with those of Kafka Streams: time, punctuation, stores, headers and record metadata.
  */
-class ProcessorDifferentialTest {
+class ProcessorDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =
             org.apache.kafka.common.serialization.Serdes.Long();
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =

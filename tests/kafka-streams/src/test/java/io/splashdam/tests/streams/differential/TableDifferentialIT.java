@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares tables and aggregations with those of Kafka Streams. */
-class TableDifferentialTest {
+class TableDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =
             org.apache.kafka.common.serialization.Serdes.Long();
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =

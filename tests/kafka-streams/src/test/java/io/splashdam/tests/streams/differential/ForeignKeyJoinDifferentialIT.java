@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares foreign-key joins with those of Kafka Streams. */
-class ForeignKeyJoinDifferentialTest {
+class ForeignKeyJoinDifferentialIT {
     private static final Inputs MANY = Inputs.USUAL.withSteps(250);
 
     static Stream<Case> cases() {

@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares joins with tables, of streams and of tables, with those of Kafka Streams. */
-class TableJoinDifferentialTest {
+class TableJoinDifferentialIT {
     private static final Inputs MANY = Inputs.USUAL.withSteps(250);
 
     private static Case tables(String kind, boolean isStored, boolean isJoinedAgain) {

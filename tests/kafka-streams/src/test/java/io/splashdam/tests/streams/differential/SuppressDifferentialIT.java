@@ -10,14 +10,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares suppressed results with those of Kafka Streams, including the time and the order in which they are
  * forwarded.
  */
-class SuppressDifferentialTest {
+class SuppressDifferentialIT {
     private static final Inputs SPREAD = Inputs.USUAL.withTimes(50, 300).withSteps(250);
 
     static Stream<Case> cases() {
         return Stream.of(
                         Case.of(
                                 "until the window closes",
-                                b -> b.<String, String>stream("in", WindowDifferentialTest.theirs())
+                                b -> b.<String, String>stream("in", WindowDifferentialIT.theirs())
                                         .groupByKey()
                                         .windowedBy(org.apache.kafka.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                         ofMillis(100), ofMillis(60))
@@ -28,7 +28,7 @@ class SuppressDifferentialTest {
                                                 org.apache.kafka.streams.kstream.Suppressed.BufferConfig.unbounded()))
                                         .toStream()
                                         .to("out"),
-                                b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
+                                b -> b.<String, String>stream("in", WindowDifferentialIT.ours())
                                         .groupByKey()
                                         .windowedBy(io.splashdam.streams.kstream.TimeWindows.ofSizeAndGrace(
                                                         ofMillis(100), ofMillis(60))
@@ -41,7 +41,7 @@ class SuppressDifferentialTest {
                                         .to("out")),
                         Case.of(
                                 "until the session closes, named",
-                                b -> b.<String, String>stream("in", WindowDifferentialTest.theirs())
+                                b -> b.<String, String>stream("in", WindowDifferentialIT.theirs())
                                         .groupByKey()
                                         .windowedBy(
                                                 org.apache.kafka.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
@@ -53,7 +53,7 @@ class SuppressDifferentialTest {
                                                 .withName("final"))
                                         .toStream()
                                         .to("out"),
-                                b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
+                                b -> b.<String, String>stream("in", WindowDifferentialIT.ours())
                                         .groupByKey()
                                         .windowedBy(io.splashdam.streams.kstream.SessionWindows.ofInactivityGapAndGrace(
                                                 ofMillis(90), ofMillis(30)))

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares joins of two streams with those of Kafka Streams. This includes the time at which left and outer joins
  * forward results without a match.
  */
-class StreamJoinDifferentialTest {
+class StreamJoinDifferentialIT {
     private static final Inputs SPREAD =
             Inputs.USUAL.withTimes(40, 250).withSteps(300).withWallClock(3_000);
 
@@ -19,8 +19,8 @@ class StreamJoinDifferentialTest {
         return Case.of(
                 "%s, %d before, %d after, %d grace".formatted(kind, beforeMs, afterMs, graceMs),
                 b -> {
-                    var left = b.<String, String>stream("left", WindowDifferentialTest.theirs());
-                    var right = b.<String, String>stream("right", WindowDifferentialTest.theirs());
+                    var left = b.<String, String>stream("left", WindowDifferentialIT.theirs());
+                    var right = b.<String, String>stream("right", WindowDifferentialIT.theirs());
                     var windows = org.apache.kafka.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(
                                     ofMillis(Math.max(beforeMs, afterMs)), ofMillis(graceMs))
                             .before(ofMillis(beforeMs))
@@ -33,8 +33,8 @@ class StreamJoinDifferentialTest {
                             .to("out");
                 },
                 b -> {
-                    var left = b.<String, String>stream("left", WindowDifferentialTest.ours());
-                    var right = b.<String, String>stream("right", WindowDifferentialTest.ours());
+                    var left = b.<String, String>stream("left", WindowDifferentialIT.ours());
+                    var right = b.<String, String>stream("right", WindowDifferentialIT.ours());
                     var windows = io.splashdam.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(
                                     ofMillis(Math.max(beforeMs, afterMs)), ofMillis(graceMs))
                             .before(ofMillis(beforeMs))
@@ -59,7 +59,7 @@ class StreamJoinDifferentialTest {
                         Case.of(
                                         "self-join of new keys, named",
                                         b -> {
-                                            var s = b.<String, String>stream("in", WindowDifferentialTest.theirs())
+                                            var s = b.<String, String>stream("in", WindowDifferentialIT.theirs())
                                                     .filter((k, v) -> k != null && v != null)
                                                     .selectKey((k, v) -> v.substring(0, 1));
                                             s.join(
@@ -73,7 +73,7 @@ class StreamJoinDifferentialTest {
                                                     .to("out");
                                         },
                                         b -> {
-                                            var s = b.<String, String>stream("in", WindowDifferentialTest.ours())
+                                            var s = b.<String, String>stream("in", WindowDifferentialIT.ours())
                                                     .filter((k, v) -> k != null && v != null)
                                                     .selectKey((k, v) -> v.substring(0, 1));
                                             s.join(

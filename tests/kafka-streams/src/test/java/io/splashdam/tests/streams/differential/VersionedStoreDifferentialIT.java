@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares versioned stores with those of Kafka Streams: the results of puts, queries of earlier versions, and versions
  * that are too old.
  */
-class VersionedStoreDifferentialTest {
+class VersionedStoreDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =
             org.apache.kafka.common.serialization.Serdes.String();
     private static final Inputs MANY = Inputs.USUAL.withSteps(600).withKeys(3);

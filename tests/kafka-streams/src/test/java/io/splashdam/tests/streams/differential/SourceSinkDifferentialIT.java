@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares sources and sinks with those of Kafka Streams: timestamp extractors, topics with several sources, and
  * dynamic topics and partitions.
  */
-class SourceSinkDifferentialTest {
+class SourceSinkDifferentialIT {
     private static final class Theirs0
             implements org.apache.kafka.streams.processor.TopicNameExtractor<String, String> {
         @Override

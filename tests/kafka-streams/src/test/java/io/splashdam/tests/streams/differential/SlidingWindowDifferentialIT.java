@@ -7,13 +7,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares sliding windows with those of Kafka Streams, including windows that would begin before 1970. */
-class SlidingWindowDifferentialTest {
+class SlidingWindowDifferentialIT {
     private static final Inputs SPREAD = Inputs.USUAL.withTimes(60, 300).withSteps(250);
 
     private static Case sliding(String name, long differenceMs, long graceMs, boolean isOnClose) {
         return Case.of(
                 "sliding " + name,
-                b -> b.<String, String>stream("in", WindowDifferentialTest.theirs())
+                b -> b.<String, String>stream("in", WindowDifferentialIT.theirs())
                         .groupByKey()
                         .windowedBy(org.apache.kafka.streams.kstream.SlidingWindows.ofTimeDifferenceAndGrace(
                                 ofMillis(differenceMs), ofMillis(graceMs)))
@@ -34,7 +34,7 @@ class SlidingWindowDifferentialTest {
                                         .withRetention(ofMillis(2 * differenceMs + 3_600_000)))
                         .toStream()
                         .to("out"),
-                b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
+                b -> b.<String, String>stream("in", WindowDifferentialIT.ours())
                         .groupByKey()
                         .windowedBy(io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceAndGrace(
                                 ofMillis(differenceMs), ofMillis(graceMs)))
@@ -61,7 +61,7 @@ class SlidingWindowDifferentialTest {
                         sliding("on close", 100, 50, true),
                         Case.of(
                                 "sliding count",
-                                b -> b.<String, String>stream("in", WindowDifferentialTest.theirs())
+                                b -> b.<String, String>stream("in", WindowDifferentialIT.theirs())
                                         .groupByKey()
                                         .windowedBy(
                                                 org.apache.kafka.streams.kstream.SlidingWindows
@@ -69,7 +69,7 @@ class SlidingWindowDifferentialTest {
                                         .count()
                                         .toStream()
                                         .to("out"),
-                                b -> b.<String, String>stream("in", WindowDifferentialTest.ours())
+                                b -> b.<String, String>stream("in", WindowDifferentialIT.ours())
                                         .groupByKey()
                                         .windowedBy(
                                                 io.splashdam.streams.kstream.SlidingWindows.ofTimeDifferenceWithNoGrace(

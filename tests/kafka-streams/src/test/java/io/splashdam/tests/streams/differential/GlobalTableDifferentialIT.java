@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares global tables and stores, and joins with them, with those of Kafka Streams. */
-class GlobalTableDifferentialTest {
+class GlobalTableDifferentialIT {
     private static final Inputs MANY = Inputs.USUAL.withSteps(250);
 
     /** Fills a store with the lengths of the values, by keys in upper case. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares {@code transformValues} with that of Kafka Streams, including the stores that the transformers use. */
-class TransformValuesDifferentialTest {
+class TransformValuesDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =
             org.apache.kafka.common.serialization.Serdes.String();
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =

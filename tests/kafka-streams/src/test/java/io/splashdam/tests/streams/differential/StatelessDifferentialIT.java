@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares stateless operators with those of Kafka Streams. */
-class StatelessDifferentialTest {
+class StatelessDifferentialIT {
     static Stream<Case> cases() {
         return Stream.of(
                 Case.of(

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs programs for Kafka Streams with other imports, and compares the results. */
-class ProgramsTest {
+class ProgramsIT {
     @TempDir
     Path temp;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the effect of versioned tables on downstream operators (KIP-914) with Kafka Streams. */
-class VersionedTableDifferentialTest {
+class VersionedTableDifferentialIT {
     private static final org.apache.kafka.common.serialization.Serde<Long> LONG =
             org.apache.kafka.common.serialization.Serdes.Long();
     private static final org.apache.kafka.common.serialization.Serde<String> STRING =
@@ -54,8 +54,7 @@ class VersionedTableDifferentialTest {
                     var right = b.<String, String>table("right", isRightVersioned ? theirs("r") : theirsPlain("r"))
                             .mapValues(v -> "<" + v + ">");
                     org.apache.kafka.streams.kstream.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
-                    var kept =
-                            VersionedTableDifferentialTest.<String>theirs("j").withValueSerde(STRING);
+                    var kept = VersionedTableDifferentialIT.<String>theirs("j").withValueSerde(STRING);
                     var joined = switch (kind) {
                         case "inner" -> isKept ? left.join(right, join, kept) : left.join(right, join);
                         case "left" -> isKept ? left.leftJoin(right, join, kept) : left.leftJoin(right, join);
@@ -72,7 +71,7 @@ class VersionedTableDifferentialTest {
                     var right = b.<String, String>table("right", isRightVersioned ? ours("r") : Materialized.as("r"))
                             .mapValues(v -> "<" + v + ">");
                     io.splashdam.streams.kstream.ValueJoiner<String, String, String> join = (l, r) -> l + "+" + r;
-                    var kept = VersionedTableDifferentialTest.<String>ours("j").withValueSerde(Serdes.String());
+                    var kept = VersionedTableDifferentialIT.<String>ours("j").withValueSerde(Serdes.String());
                     var joined = switch (kind) {
                         case "inner" -> isKept ? left.join(right, join, kept) : left.join(right, join);
                         case "left" -> isKept ? left.leftJoin(right, join, kept) : left.leftJoin(right, join);
@@ -238,7 +237,7 @@ class VersionedTableDifferentialTest {
                                     var sums = grouped.aggregate(
                                             () -> "",
                                             (k, v, a) -> v.startsWith("c") ? null : v + a.length(),
-                                            VersionedTableDifferentialTest.<String>theirs("sums")
+                                            VersionedTableDifferentialIT.<String>theirs("sums")
                                                     .withValueSerde(STRING));
                                     b.<String, String>stream("asks")
                                             .leftJoin(sums, (l, r) -> l + "+" + r)
@@ -255,7 +254,7 @@ class VersionedTableDifferentialTest {
                                     var sums = grouped.aggregate(
                                             () -> "",
                                             (k, v, a) -> v.startsWith("c") ? null : v + a.length(),
-                                            VersionedTableDifferentialTest.<String>ours("sums")
+                                            VersionedTableDifferentialIT.<String>ours("sums")
                                                     .withValueSerde(Serdes.String()));
                                     b.<String, String>stream("asks")
                                             .leftJoin(sums, (l, r) -> l + "+" + r)

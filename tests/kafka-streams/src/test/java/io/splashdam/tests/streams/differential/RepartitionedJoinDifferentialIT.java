@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares joins of streams whose keys have been changed with those of Kafka Streams. */
-class RepartitionedJoinDifferentialTest {
+class RepartitionedJoinDifferentialIT {
     /** Records without a key may go to any partition and advance its stream time, so that windows could end at any time. */
     private static final Duration NEVER_ENDING = Duration.ofDays(365);
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares windowed {@code cogroup} aggregations with those of Kafka Streams. */
-class WindowedCogroupDifferentialTest {
+class WindowedCogroupDifferentialIT {
     static Stream<Case> cases() {
         return Stream.of(
                 Case.of(

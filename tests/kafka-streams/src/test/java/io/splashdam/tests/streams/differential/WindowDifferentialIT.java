@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares windowed aggregations with those of Kafka Streams: late records, records out of order, nulls and gaps. */
-class WindowDifferentialTest {
+class WindowDifferentialIT {
     /**
      * Longer than a run. Stores of Kafka Streams delete entries before the end of their retention time, in contrast to
      * ours.

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the error handlers of both frameworks when some records cannot be read, processed or written: outputs, dead
  * letters and their headers (KIP-1033, KIP-1034).
  */
-class HandlerDifferentialTest {
+class HandlerDifferentialIT {
     // A word that occurs in about a quarter of the records.
     private static final String POISON = "c1";
 
@@ -33,7 +33,7 @@ class HandlerDifferentialTest {
 
     /** A serde that can neither write nor read values with this word. */
     static org.apache.kafka.common.serialization.Serde<String> ours() {
-        return SimpleSerde.of(HandlerDifferentialTest::written, HandlerDifferentialTest::read);
+        return SimpleSerde.of(HandlerDifferentialIT::written, HandlerDifferentialIT::read);
     }
 
     static org.apache.kafka.common.serialization.Serde<String> theirs() {
