@@ -29,14 +29,11 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +64,6 @@ public final class Broker implements AutoCloseable {
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
     private final BrokerSecurity security;
-    private final List<Consumer<ClusterImage>> imageListeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -203,7 +199,6 @@ public final class Broker implements AutoCloseable {
         security.authentication().updateUsers(changed.security());
         image = changed;
         coordinators.onMetadataChanged();
-        imageListeners.forEach(listener -> listener.accept(changed));
     }
 
     /** Returns the current settings of this broker. */
@@ -226,11 +221,6 @@ public final class Broker implements AutoCloseable {
      */
     public ClusterImage image() {
         return image;
-    }
-
-    /** Adds a listener that is called after each new image has been published. It must neither block nor throw. */
-    public void addImageListener(Consumer<ClusterImage> listener) {
-        imageListeners.add(listener);
     }
 
     /** Returns the authorizer of all listeners. It does not apply to the in-process client. */

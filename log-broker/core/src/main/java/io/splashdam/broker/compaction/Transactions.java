@@ -50,11 +50,6 @@ public final class Transactions {
         return first;
     }
 
-    /** Returns the number of aborted transactions. */
-    public int abortedCount() {
-        return aborted.size();
-    }
-
     /** Returns a new pass over the batches, which starts at the first offset. */
     AbortedBatches abortedBatches() {
         aborted.sort((a, b) -> Long.compare(a.firstOffset, b.firstOffset));

@@ -74,9 +74,4 @@ public final class DynamicBrokerConfig {
     public void check(BrokerConfig requested) {
         checks.forEach(check -> check.accept(requested));
     }
-
-    /** Removes a listener. */
-    public void removeListener(Consumer<BrokerConfig> listener) {
-        listeners.remove(listener);
-    }
 }

@@ -41,19 +41,6 @@ public final class TopicNames {
         return a.length() == b.length() && withoutDots(a).equals(withoutDots(b));
     }
 
-    /**
-     * Returns the first existing name that collides with a new name, or null if there is none. A name does not collide
-     * with itself.
-     */
-    public static @Nullable String collision(String name, Iterable<String> existing) {
-        for (String other : existing) {
-            if (!other.equals(name) && collide(name, other)) {
-                return other;
-            }
-        }
-        return null;
-    }
-
     private static String withoutDots(String name) {
         return name.replace('.', '_');
     }

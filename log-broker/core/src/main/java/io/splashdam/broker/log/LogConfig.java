@@ -173,48 +173,6 @@ public record LogConfig(
                 compaction);
     }
 
-    /** Returns a copy with another {@code flush.messages} and {@code flush.ms}. */
-    public LogConfig withFlush(long messages, long ms) {
-        return new LogConfig(
-                durability,
-                segmentBytes,
-                segmentMs,
-                segmentJitterMs,
-                indexIntervalBytes,
-                segmentIndexBytes,
-                retentionMs,
-                retentionBytes,
-                maxMessageBytes,
-                fileDeleteDelayMs,
-                messages,
-                ms,
-                timestampType,
-                compact,
-                delete,
-                compaction);
-    }
-
-    /** Returns a copy with another timestamp type. */
-    public LogConfig withTimestampType(TimestampType type) {
-        return new LogConfig(
-                durability,
-                segmentBytes,
-                segmentMs,
-                segmentJitterMs,
-                indexIntervalBytes,
-                segmentIndexBytes,
-                retentionMs,
-                retentionBytes,
-                maxMessageBytes,
-                fileDeleteDelayMs,
-                flushMessages,
-                flushMs,
-                type,
-                compact,
-                delete,
-                compaction);
-    }
-
     /** Returns a copy with {@code cleanup.policy=compact}, or {@code compact,delete}. */
     public LogConfig withCompaction(CompactionConfig changed, boolean alsoDelete) {
         return new LogConfig(

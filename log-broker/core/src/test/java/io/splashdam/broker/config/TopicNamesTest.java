@@ -2,7 +2,6 @@ package io.splashdam.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -23,8 +22,8 @@ class TopicNamesTest {
 
     @Test
     void dotAndUnderscoreCollide() {
-        assertThat(TopicNames.collision("a.b", List.of("x", "a_b"))).isEqualTo("a_b");
-        assertThat(TopicNames.collision("a.b", List.of("a.b", "a.bc"))).isNull();
+        assertThat(TopicNames.collide("a.b", "a_b")).isTrue();
+        assertThat(TopicNames.collide("a.b", "a.bc")).isFalse();
     }
 
     /** Repeat with -Dtest=TopicNamesTest -Dsplashdam.seed=SEED. */

@@ -101,11 +101,6 @@ public final class StandardCodecs {
         }
     }
 
-    /** Returns true if a codec is one of these, so that it runs no code of the application. */
-    public static boolean isStandard(Codec<?> codec) {
-        return codec instanceof Standard<?>;
-    }
-
     /** Returns the name of the format that stores keep on disk, such as "long". Null if nothing is known about it. */
     static @Nullable String format(Codec<?> codec) {
         return codec instanceof Standard<?> standard ? standard.format : null;

@@ -145,22 +145,6 @@ public class ProcessorTopology {
     }
 
     /**
-     * Returns the topics that are written, without repartition topics and without topics that are chosen for each
-     * record.
-     */
-    public final Set<String> sinkTopics() {
-        Set<String> topics = new LinkedHashSet<>();
-        for (TopologyNode topologyNode : graph().nodes().values()) {
-            if (topologyNode instanceof SinkNode sink
-                    && sink.topicExtractor() == null
-                    && !isRepartition(sink.topic())) {
-                topics.add(sink.topic());
-            }
-        }
-        return topics;
-    }
-
-    /**
      * Returns a description of the graph. Its text has the format of Kafka Streams, which existing viewers can read.
      */
     public TopologyDescription describe() {

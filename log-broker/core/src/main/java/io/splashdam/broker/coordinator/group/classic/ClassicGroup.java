@@ -40,7 +40,6 @@ public final class ClassicGroup {
     private final ProtocolSupport protocolSupport = new ProtocolSupport();
 
     private ClassicGroupState state = ClassicGroupState.EMPTY;
-    private ClassicGroupState previousState = ClassicGroupState.EMPTY;
     private int generation;
     private @Nullable String protocolType;
     private @Nullable String protocolName;
@@ -99,7 +98,6 @@ public final class ClassicGroup {
         }
         leader = stored.leader();
         state = members.isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.STABLE;
-        previousState = state;
     }
 
     /** Takes over the members of a group that has used the consumer protocol until now. The new group is stable. */
@@ -109,7 +107,6 @@ public final class ClassicGroup {
         newMembers.forEach(this::add);
         protocolName = chooseProtocol();
         state = ClassicGroupState.STABLE;
-        previousState = state;
     }
 
     /**
@@ -137,12 +134,7 @@ public final class ClassicGroup {
         return state == other;
     }
 
-    boolean wasEmpty() {
-        return previousState == ClassicGroupState.EMPTY;
-    }
-
     void moveTo(ClassicGroupState next) {
-        previousState = state;
         state = next;
     }
 
