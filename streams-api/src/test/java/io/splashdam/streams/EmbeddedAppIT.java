@@ -93,6 +93,22 @@ class EmbeddedAppIT {
     }
 
     @Test
+    void catchingUpFollowsALoopToItsEnd() throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            rig.lines.writeByKey("in", "k", "x".repeat(20));
+
+            Rig.catchUp(rig.start(
+                    Rig.Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("in")
+                            .filterNot((key, value) -> value.isEmpty())
+                            .mapValues(value -> value.substring(1))
+                            .to("in")));
+
+            assertThat(rig.lines.values("in")).hasSize(21);
+        }
+    }
+
+    @Test
     void builtInMetricsAreRecordedOnRequest() throws InterruptedException {
         StreamsConfig config = CONFIG.with("metrics.recording.level", "INFO").with("state.dir", temp);
         try (Splashdam splashdam = Splashdam.inMemory(Map.of())) {

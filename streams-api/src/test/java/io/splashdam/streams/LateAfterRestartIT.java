@@ -22,13 +22,18 @@ import io.splashdam.streams.state.WindowStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that restarts do not change which records are late. */
 class LateAfterRestartIT {
@@ -59,6 +64,39 @@ class LateAfterRestartIT {
 
         assertThat(once).contains("tumbling 1000: 1", "tumbling 1300: 4", "join left 1000 null");
         assertThat(run(mode, topology, RUNS)).containsExactlyInAnyOrderElementsOf(once);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void settingTheOffsetOfOneInputOpensTheWindowsAgain(Mode mode) throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream(List.of("in", "other"))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(SIZE))
+                .count(Materialized.<String, Long, WindowStore<Bytes, byte[]>>with(Serdes.String(), Serdes.Long())
+                        .withLoggingDisabled())
+                .toStream((key, count) -> key.key())
+                .mapValues((key, count) -> key)
+                .to("out");
+        try (Rig rig = new Rig(temp)) {
+            rig.create("other");
+            rig.lines.writeByKey("in", "early", "v", 1_000);
+            rig.lines.writeByKey("other", "later", "v", 9_000);
+            try (KafkaStreams app = rig.start(mode, topology)) {
+                Rig.catchUp(app);
+            }
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+                admin.alterConsumerGroupOffsets("app", Map.of(new TopicPartition("in", 0), new OffsetAndMetadata(0)))
+                        .all()
+                        .get();
+            }
+            try (KafkaStreams app = rig.start(mode, topology)) {
+                Rig.catchUp(app);
+            }
+            rig.lines.writeByKey("in", "next", "v", 2_000);
+            Rig.catchUp(rig.start(mode, topology));
+
+            assertThat(rig.lines.values("out")).containsExactly("early", "later", "early", "next");
+        }
     }
 
     @Test
@@ -95,12 +133,27 @@ class LateAfterRestartIT {
                 "session",
                 grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(SIZE))
                         .count());
+        finalResults(
+                "cogroup",
+                side(in, "left")
+                        .<Long>cogroup((key, value, count) -> count + 1)
+                        .cogroup(side(in, "right"), (key, value, count) -> count + 1)
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(SIZE))
+                        .aggregate(
+                                () -> 0L,
+                                Materialized.<String, Long, WindowStore<Bytes, byte[]>>with(
+                                                Serdes.String(), Serdes.Long())
+                                        .withRetention(ofHours(1))));
         in.filter((key, value) -> value.startsWith("left"))
                 .outerJoin(
                         in.filter((key, value) -> value.startsWith("right")),
                         (left, right) -> "join " + left + " " + right,
                         JoinWindows.ofTimeDifferenceWithNoGrace(SIZE))
                 .to("out");
+    }
+
+    private static KGroupedStream<String, String> side(KStream<String, String> in, String name) {
+        return in.filter((key, value) -> value.startsWith(name)).groupByKey();
     }
 
     private static void finalResults(String name, KTable<Windowed<String>, Long> counts) {

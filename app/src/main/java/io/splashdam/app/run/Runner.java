@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.http.StateServer;
@@ -32,6 +33,7 @@ final class Runner {
     /** Practically unlimited, because a restore can take long. The log shows its progress. */
     private static final Duration START_TIMEOUT = Duration.ofDays(365);
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final long STOP_TIMEOUT_S = 35;
 
     private final PrintStream out;
@@ -56,6 +58,8 @@ final class Runner {
         try {
             StreamsConfig parsed = new StreamsConfig(options.settings());
             StreamsConfig config = application == null ? parsed : application.configure(parsed);
+            // Invalid settings are reported before anything is opened, also without a topology.
+            var unused = new AppSettings(config);
             String format = options.print();
             if (format != null && application != null) {
                 print(application.topology(config), format);
@@ -151,20 +155,28 @@ final class Runner {
             long beginNs,
             RunMonitor runMonitor)
             throws InterruptedException {
-        try (KafkaStreams app = new KafkaStreams(topology, config, logClient);
-                @Nullable StateServer server = http == null ? null : StateServer.start(app, http)) {
+        KafkaStreams app = new KafkaStreams(topology, config, logClient);
+        boolean isClosed;
+        try (@Nullable StateServer server = http == null ? null : StateServer.start(app, http)) {
             running = app;
             app.start();
             if (stopRequested.getCount() > 0 && app.await(State.RUNNING, START_TIMEOUT)) {
                 printStarted(config.applicationId(), server == null ? where : where + " http=" + server, beginNs);
                 runMonitor.follow(app, stopRequested);
             }
-            // Necessary if a connector failed before the application was assigned to the field.
-            app.close();
-            Throwable failure = app.failure();
-            if (failure != null) {
-                throw new CommandFailure(codeOf(failure), String.valueOf(failure.getMessage()), "");
-            }
+        } finally {
+            isClosed = app.close(CLOSE_TIMEOUT);
+        }
+        Throwable failure = app.failure();
+        if (failure != null) {
+            throw new CommandFailure(codeOf(failure), String.valueOf(failure.getMessage()), "");
+        }
+        if (!isClosed) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the application has not stopped within " + CLOSE_TIMEOUT.toSeconds()
+                            + " s; the next run continues from its last commit",
+                    "");
         }
     }
 
@@ -178,7 +190,7 @@ final class Runner {
         stopRequested.countDown();
         KafkaStreams app = running;
         if (app != null) {
-            app.close();
+            app.close(CLOSE_TIMEOUT);
         }
     }
 

@@ -35,6 +35,7 @@ public final class Pipeline implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
 
     private static final long CHECK_MS = 5;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Topology topology;
     private final StreamsConfig config;
@@ -115,10 +116,11 @@ public final class Pipeline implements AutoCloseable {
                 || status().stream().anyMatch(each -> each.state() == ConnectorState.FAILED);
     }
 
+    /** Commits and stops the topology, for which it waits up to 30 seconds, and then stops the connectors. */
     @Override
     public void close() {
         try {
-            app.close();
+            app.close(CLOSE_TIMEOUT);
         } finally {
             connectors.close();
             // Closes the log client again, because connectors may have used it after the application had closed it.

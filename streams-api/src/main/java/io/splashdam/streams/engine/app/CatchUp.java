@@ -8,7 +8,9 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
@@ -22,13 +24,43 @@ public record CatchUp(Lifecycle app) {
             return false;
         }
         ProcessorTopology resolved = app.started().checkTopics();
-        boolean isCaughtUp = awaitCommitted(topicsOfTasks(resolved), deadlineNs);
-        Set<String> between = topicsBetween(resolved);
-        // A record may pass through all of them, in any order.
-        for (int i = 0; isCaughtUp && i < between.size(); i++) {
-            isCaughtUp = awaitCommitted(between, deadlineNs);
+        if (!awaitCommitted(check(topicsOfTasks(resolved)), deadlineNs)) {
+            return false;
         }
-        return isCaughtUp;
+        // Without a loop, a record passes each of these topics at most once. The limit ends the wait on a live input.
+        Set<String> between = topicsBetween(resolved);
+        long rounds = hasLoop(resolved) ? Long.MAX_VALUE : between.size();
+        EndOffsetCheck previous = null;
+        for (long round = 0; round < rounds; round++) {
+            EndOffsetCheck next = check(between);
+            if (previous != null && next.hasSameEnds(previous)) {
+                break;
+            }
+            if (!awaitCommitted(next, deadlineNs) || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
+                return false;
+            }
+            previous = next;
+        }
+        return true;
+    }
+
+    /** Returns true if the records of a sub-topology can return to it through topics. */
+    private static boolean hasLoop(ProcessorTopology resolved) {
+        List<SubTopology> left = new ArrayList<>(resolved.subTopologies());
+        for (int before = -1; before != left.size(); ) {
+            before = left.size();
+            Set<String> written = new HashSet<>();
+            left.forEach(part -> part.sinks().forEach(sink -> written.add(sink.topic())));
+            left.removeIf(part -> part.sources().stream()
+                    .flatMap(source -> source.topics().stream())
+                    .noneMatch(written::contains));
+        }
+        return !left.isEmpty();
+    }
+
+    private EndOffsetCheck check(Set<String> topics) {
+        return new EndOffsetCheck(
+                app.context().applicationId(), topics, app.context().logClient());
     }
 
     /** Implements {@link KafkaStreams#endInput}. */
@@ -62,9 +94,7 @@ public record CatchUp(Lifecycle app) {
         return between;
     }
 
-    private boolean awaitCommitted(Set<String> topics, long deadlineNs) throws InterruptedException {
-        EndOffsetCheck check = new EndOffsetCheck(
-                app.context().applicationId(), topics, app.context().logClient());
+    private boolean awaitCommitted(EndOffsetCheck check, long deadlineNs) throws InterruptedException {
         // The stores can be queried only when they have been restored.
         while (app.state() != State.RUNNING || !check.isCommitted()) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {

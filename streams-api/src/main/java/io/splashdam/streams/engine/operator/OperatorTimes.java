@@ -24,7 +24,11 @@ public final class OperatorTimes {
 
     void keep(String name, LongSupplier read, LongConsumer resume) {
         // The metadata is limited to 4 KiB, and generated names are long.
-        times.put(PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX), new Time(read, resume));
+        String entry = PREFIX + Integer.toUnsignedString(name.hashCode(), Character.MAX_RADIX);
+        if (times.putIfAbsent(entry, new Time(read, resume)) != null) {
+            // The operators of a cogroup share a store, but each has its own time.
+            keep(name + "+", read, resume);
+        }
     }
 
     /** Passes a committed entry to its operator. An entry of an operator that no longer exists is ignored. */

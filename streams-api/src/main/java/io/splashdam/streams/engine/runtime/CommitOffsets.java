@@ -23,7 +23,7 @@ final class CommitOffsets {
      */
     private final Map<TopicPartition, Long> initialOffsets = new HashMap<>();
 
-    /** Start offsets that the next commit contains, because a new engine would choose later ones and skip records. */
+    /** Start offsets that must be committed: a new engine would choose later ones, or their metadata is outdated. */
     private final Map<TopicPartition, Long> chosenOffsets = new HashMap<>();
 
     /** Called when the tasks of an engine without a group start at these offsets. */

@@ -29,6 +29,11 @@ public final class EndOffsetCheck {
         ends = logClient.logEndOffsets(partitions);
     }
 
+    /** Returns true if no record has been written between this check and another one. */
+    public boolean hasSameEnds(EndOffsetCheck other) {
+        return ends.equals(other.ends);
+    }
+
     /** Returns true if the group has committed all these records. */
     public boolean isCommitted() {
         Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(group);

@@ -109,10 +109,10 @@ public final class Engine implements AutoCloseable {
         Map<TopicPartition, Long> committed = logClient.committedOffsets(config.applicationId());
         committed.forEach(wiring::onStarted);
         inputOffsets.onCommitted(committed);
-        offsetMetadata.resume();
+        boolean isReset = offsetMetadata.resume(committed.keySet());
         startOffsets.checkCommitted(wiring.inputs(), committed, wiring.tasks());
         Map<TopicPartition, Long> start = startOffsets.of(wiring.inputs(), committed, taskRunner.nowMs());
-        commitOffsets.onStarted(start, committed, startOffsets.chosenByTime(start, committed));
+        commitOffsets.onStarted(start, committed, isReset ? start : startOffsets.chosenByTime(start, committed));
         wiring.downstreamTimes().start(start);
         return start;
     }
@@ -166,8 +166,10 @@ public final class Engine implements AutoCloseable {
         }
         restored.committed().forEach(wiring::onStarted);
         inputOffsets.onCommitted(restored.committed());
-        offsetMetadata.resume();
-        commitOffsets.onAdded(restored.offsets(), startOffsets.chosenByTime(restored.offsets(), restored.committed()));
+        boolean isReset = offsetMetadata.resume(restored.committed().keySet());
+        commitOffsets.onAdded(
+                restored.offsets(),
+                isReset ? restored.offsets() : startOffsets.chosenByTime(restored.offsets(), restored.committed()));
         storeFlush.onChanged(restored.replayed());
         runByIds();
     }

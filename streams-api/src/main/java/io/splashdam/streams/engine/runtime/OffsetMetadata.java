@@ -45,16 +45,32 @@ final class OffsetMetadata {
         this.stamps = new TopicStamps(logClient);
     }
 
-    /** Passes the metadata of committed offsets to the tasks that have not received theirs yet. */
-    void resume() {
+    /**
+     * Passes the metadata of committed offsets to the tasks that have not received theirs yet. If a tool has set one of
+     * these offsets, which removes its metadata, the operators start without times: the records that are read again
+     * would all be late otherwise.
+     *
+     * @return true if that is the case. All these offsets must then be committed again, to remove the old times
+     */
+    boolean resume(Set<TopicPartition> committed) {
         Set<TopicPartition> added = new HashSet<>(queues.keySet());
         added.removeAll(resumed);
-        logClient.committedMetadata(applicationId, added).forEach((partition, metadata) -> {
+        Map<TopicPartition, String> found = logClient.committedMetadata(applicationId, added);
+        boolean isReset = committed.stream().map(found::get).anyMatch(""::equals);
+        found.forEach((partition, text) -> {
+            CommitMetadata metadata = CommitMetadata.decode(text);
             Objects.requireNonNull(queues.get(partition))
-                    .resume(downstreamTimes.resume(CommitMetadata.decode(metadata)));
+                    .resume(downstreamTimes.resume(isReset ? withoutOperatorTimes(metadata) : metadata));
             resumed.add(partition);
             stamps.remember(partition.topic());
         });
+        return isReset;
+    }
+
+    private static CommitMetadata withoutOperatorTimes(CommitMetadata metadata) {
+        Map<String, Long> others = new TreeMap<>(metadata.emittedMs());
+        others.keySet().removeIf(name -> name.contains(OperatorTimes.PREFIX));
+        return new CommitMetadata(metadata.partitionTimeMs(), others);
     }
 
     /** Returns the metadata for these offsets. Empty if the log keeps none. */

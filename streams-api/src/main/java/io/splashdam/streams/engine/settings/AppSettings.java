@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,7 @@ public final class AppSettings {
     private final StreamsConfig config;
     private final Map<String, Object> given;
     private final Map<String, Object> values;
+    private final List<String> misspelled;
     private final PlugIns plugIns;
     private final OffsetReset offsetReset;
     private final ExceptionHandlers handlers;
@@ -61,7 +63,11 @@ public final class AppSettings {
     public AppSettings(StreamsConfig config) {
         this.config = config;
         given = Map.copyOf(config.originals());
-        SettingDefinitions.checkNames(given.keySet());
+        misspelled = SettingDefinitions.misspelled(given.keySet());
+        // Kafka Streams accepts every name.
+        if (!misspelled.isEmpty() && !Profile.isKafkaStreams()) {
+            throw new ConfigException(String.join(" ", misspelled));
+        }
         StoreSettings.check(given);
         values = new HashMap<>(config.values());
         values.putAll(SettingDefinitions.ownValues(withoutForeignExchange(given)));
@@ -71,6 +77,12 @@ public final class AppSettings {
         handlers = plugIns.handlers();
         serdes = new DefaultSerdes(plugIns.serde("default.key.serde"), plugIns.serde("default.value.serde"), given);
         timestampExtractor = plugIns.timestampExtractor();
+    }
+
+    /** Logs the settings that are accepted although they have no effect. */
+    public void logWarnings() {
+        misspelled.forEach(log::warn);
+        SettingDefinitions.withoutEffect(given.keySet()).forEach(name -> log.warn("{} has no effect here", name));
     }
 
     /** Kafka Streams does not have the setting {@code exchange}, so that its applications may use the name. */

@@ -14,7 +14,9 @@ import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import io.splashdam.streams.processor.internals.NoOpProcessorWrapper;
 import io.splashdam.streams.state.BuiltInDslStoreSuppliers;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
@@ -22,18 +24,13 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidList;
 import org.apache.kafka.common.config.ConfigDef.ValidString;
 import org.apache.kafka.common.config.ConfigDef.Validator;
-import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Defines each setting of an application: its name, type, default and valid values. The README of the module describes
  * Splashdam's own. Thread-safe.
  */
 public final class SettingDefinitions {
-    private static final Logger log = LoggerFactory.getLogger(SettingDefinitions.class);
-
     /** An unknown name is treated as a typing error if its edit distance to a known one is below this limit. */
     private static final int MISTYPED_BELOW = 5;
 
@@ -203,37 +200,33 @@ public final class SettingDefinitions {
         return all;
     }
 
+    /** Returns those of the names whose settings have no effect. */
+    static List<String> withoutEffect(Set<String> given) {
+        return given.stream().filter(WITHOUT_EFFECT::has).sorted().toList();
+    }
+
     /**
-     * Warns of settings without effect, and refuses names that look misspelled. Other unknown names are for Kafka's
-     * clients, or the application's own.
+     * Returns a message for each name that looks misspelled. Other unknown names are for Kafka's clients, or the
+     * application's own.
      */
-    static void checkNames(Set<String> given) {
+    static List<String> misspelled(Set<String> given) {
         // The clients have many similar names, so that their settings are no candidates.
         Set<String> candidates = new HashSet<>(OF_KAFKA_STREAMS.keys.names());
         candidates.addAll(OWN.keys.names());
         candidates.add(AppSettings.OFFSET_RESET);
+        List<String> messages = new ArrayList<>();
         for (String name : given) {
-            if (WITHOUT_EFFECT.has(name)) {
-                log.warn("{} has no effect here", name);
-            } else if (!candidates.contains(name)
-                    && !OF_CLIENTS.has(name)
-                    && !name.startsWith(StreamsConfig.TOPIC_PREFIX)) {
-                checkSpelling(name, candidates);
+            boolean isKnown = candidates.contains(name)
+                    || OF_CLIENTS.has(name)
+                    || WITHOUT_EFFECT.has(name)
+                    || name.startsWith(StreamsConfig.TOPIC_PREFIX);
+            String nearest =
+                    isKnown ? null : NearestKey.find(name, candidates, Math.min(MISTYPED_BELOW, name.length() / 3));
+            if (nearest != null) {
+                messages.add(name + " is not a setting; did you mean " + nearest + "?");
             }
         }
-    }
-
-    private static void checkSpelling(String name, Set<String> candidates) {
-        String nearest = NearestKey.find(name, candidates, Math.min(MISTYPED_BELOW, name.length() / 3));
-        if (nearest == null) {
-            return;
-        }
-        String message = name + " is not a setting; did you mean " + nearest + "?";
-        if (!Profile.isKafkaStreams()) {
-            throw new ConfigException(message);
-        }
-        // Kafka Streams accepts every name.
-        log.warn(message);
+        return messages;
     }
 
     private boolean has(String name) {

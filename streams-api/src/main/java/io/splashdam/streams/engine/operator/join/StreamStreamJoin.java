@@ -98,7 +98,7 @@ public final class StreamStreamJoin implements Operator {
         this.otherSerde = context.valueCodec(plan.other().store(), plan.other().valueSerde());
         JoinWindows windows = plan.windows();
         others.keepIndex(windows.size());
-        if (plan.waiting() != null) {
+        if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::latestRecordMs, time::advance);
         }
         this.beforeMs = plan.isLeft() ? windows.beforeMs() : windows.afterMs();
