@@ -542,7 +542,8 @@ public class KafkaStreams implements AutoCloseable {
      *
      * <p>The windows remain closed, so that records for them are late in a later run.
      *
-     * @return true if everything has been committed in time; otherwise the next call continues
+     * @return true if everything has been committed in time. After a timeout, the next call continues. False if the
+     *     application has stopped
      */
     public boolean endInput(Duration timeout) throws InterruptedException {
         return new CatchUp(app).endInput(timeout);

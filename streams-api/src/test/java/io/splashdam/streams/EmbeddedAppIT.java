@@ -1,6 +1,7 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
@@ -105,6 +106,20 @@ class EmbeddedAppIT {
                             .to("in")));
 
             assertThat(rig.lines.values("in")).hasSize(21);
+        }
+    }
+
+    @Test
+    void noWaitReportsSuccessAfterAFailure() throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            rig.lines.writeByKey("in", "k", "no number");
+            KafkaStreams streams = rig.start(
+                    Rig.Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("in").foreach((key, value) -> Integer.parseInt(value)));
+
+            assertThat(streams.awaitCaughtUp(Rig.TIMEOUT)).isFalse();
+            assertThat(streams.endInput(Rig.TIMEOUT)).isFalse();
+            assertThatThrownBy(streams::awaitEnd).hasMessageContaining("no number");
         }
     }
 

@@ -3,7 +3,7 @@ package io.splashdam.streams.errors;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 
-/** Writes of many failures one line per second, with the number of those it did not write. Any thread. */
+/** Logs at most one failure per second, with the number of the others. Thread-safe. */
 final class FailureLog {
     private static final long LINE_EVERY_MS = 1_000;
 
@@ -24,11 +24,11 @@ final class FailureLog {
     void skipped(String what, ErrorHandlerContext context, Exception exception) {
         long others = othersIfDue();
         if (others >= 0) {
-            log.warn("Left out a record that {}: {} ({} more since the last line)", what, context, others, exception);
+            log.warn("Skipped a record that {}: {} ({} more since the last line)", what, context, others, exception);
         }
     }
 
-    /** How many were not written since the last line; -1 when it is too early for another one. */
+    /** Returns the number of failures since the last line, or -1 if it is too early for another one. */
     synchronized long othersIfDue() {
         long nowMs = clock.millis();
         if (saidMs != Long.MIN_VALUE && nowMs - saidMs < LINE_EVERY_MS && nowMs >= saidMs) {

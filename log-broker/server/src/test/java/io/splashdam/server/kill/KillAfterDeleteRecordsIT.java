@@ -126,6 +126,8 @@ class KillAfterDeleteRecordsIT {
                             .isEqualTo(3);
                 }
             }
+            // It would retry the last deletion until its timeout.
+            admin.close(Duration.ZERO);
         }
         return acknowledged;
     }

@@ -65,7 +65,11 @@ public record CatchUp(Lifecycle app) {
 
     /** Implements {@link KafkaStreams#endInput}. */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        return app.started().endInput(this, timeout);
+        return !hasStopped() && app.started().endInput(this, timeout) && !hasStopped();
+    }
+
+    private boolean hasStopped() {
+        return app.state().hasStartedOrFinishedShuttingDown();
     }
 
     /** Returns the source topics without those of global stores, whose offsets are never committed. */

@@ -35,8 +35,9 @@ final class StartChecks {
                 if (sink.topicExtractor() == null
                         && !topology.isRepartition(sink.topic())
                         && isMissing(sink.topic(), logClient)) {
-                    throw new StartFailure("Topic " + sink.topic() + ", which " + sink.name()
-                            + " writes, does not exist; create it before the application starts");
+                    throw new StartFailure(
+                            "Topic " + sink.topic() + ", which " + sink.name()
+                                    + " writes, does not exist; create it before the application starts, or set create.missing.topics=true");
                 }
             }
             for (StoreSpec store : part.stores()) {
@@ -93,7 +94,7 @@ final class StartChecks {
         if (topic != null && isMissing(topic, logClient)) {
             throw new StartFailure("Topic " + topic
                     + ", which errors.dead.letter.queue.topic.name specifies, does not exist; create it before the"
-                    + " application starts");
+                    + " application starts, or set create.missing.topics=true");
         }
     }
 

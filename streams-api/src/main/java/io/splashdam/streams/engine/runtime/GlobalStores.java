@@ -153,7 +153,8 @@ public final class GlobalStores implements AutoCloseable {
         int partitions = logClient.partitionCount(topic);
         if (partitions < 0) {
             throw new StartFailure("Topic " + topic + ", which fills the global store "
-                    + part.stores().get(0).name() + ", does not exist; create it before the application starts");
+                    + part.stores().get(0).name()
+                    + ", does not exist; create it before the application starts, or set create.missing.topics=true");
         }
         return partitions;
     }

@@ -124,7 +124,7 @@ public record TaskPlan(
             throw new StartFailure(
                     StartFailure.Kind.MISSING_SOURCE_TOPIC,
                     "Topic " + topic + ", which " + source.name()
-                            + " reads, does not exist; create it before the application starts");
+                            + " reads, does not exist; create it before the application starts, or set create.missing.topics=true");
         }
         return count;
     }

@@ -68,6 +68,9 @@ final class OwnSpellings extends ConfigDef {
         if (continuing != null && text.trim().equals("continue")) {
             return continuing;
         }
+        if (continuing != null && text.trim().matches("(?!fail$)[a-z]*")) {
+            throw new ConfigException(key.name, text, "expected fail, continue or the name of a class");
+        }
         return continuing != null && text.trim().equals("fail") ? key.defaultValue : PlugIns.load(key.name, text);
     }
 
