@@ -68,8 +68,8 @@ final class Flat {
             "coordinatorEpoch",
             "replicaDirectoryId");
 
-    /** Error messages, which have a different wording. */
-    private static final Set<String> SENTENCES = Set.of("errorMessage", "batchIndexErrorMessage");
+    /** Messages for people, which have a different wording. Their codes are compared. */
+    private static final Set<String> SENTENCES = Set.of("errorMessage", "batchIndexErrorMessage", "statusDetail");
 
     private final Map<String, String> fields = new TreeMap<>();
     private final Map<Object, String> names;
