@@ -179,6 +179,7 @@ final class CompareCommand implements Callable<Integer> {
     /** Returns the command line without secret settings and without the credentials of a repository. */
     private String commandLine() {
         String arguments = spec.root().commandLine().getParseResult().originalArgs().stream()
+                .dropWhile(word -> !word.equals(spec.name()))
                 .map(ShownSettings::ofWord)
                 .collect(Collectors.joining(" "));
         return "bin/splashdam perf " + arguments.replaceAll("//[^/ ]*@", "//");
