@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a broker and applications in this process. Owned by one thread. */
@@ -83,7 +82,7 @@ public final class EmbeddedEngine implements AutoCloseable {
             try {
                 app = new KafkaStreams(
                         job.topology(inputs, output), new StreamsConfig(settings), Embedded.on(splashdam));
-            } catch (IllegalArgumentException | ConfigException e) {
+            } catch (RuntimeException e) {
                 throw new LoadFailure(String.valueOf(e.getMessage()), e);
             }
             app.setStateListener((state, previous) -> {
