@@ -83,6 +83,17 @@ class RunIT {
         }
     }
 
+    @Test
+    void aMisspelledSettingIsRefusedBeforeAnythingIsOpened() throws Exception {
+        Path data = temp.resolve("data");
+
+        Process run = start(compiled(), "--embedded", data.toString(), "--set", "procesing.guarantee=at_least_once");
+
+        assertThat(run.waitFor()).isEqualTo(2);
+        assertThat(read(temp.resolve("run.err"))).contains("did you mean processing.guarantee?");
+        assertThat(data).doesNotExist();
+    }
+
     private Path compiled() throws Exception {
         Path source = Files.createDirectories(temp.resolve("src")).resolve("Visits.java");
         Files.writeString(source, SOURCE);
