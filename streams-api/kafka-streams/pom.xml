@@ -91,7 +91,11 @@
               <relocations>
                 <relocation><pattern>io.splashdam.streams.engine</pattern><shadedPattern>io.splashdam.relocated.engine</shadedPattern></relocation>
                 <relocation><pattern>io.splashdam.streams</pattern><shadedPattern>org.apache.kafka.streams</shadedPattern></relocation>
-                <relocation><pattern>io.splashdam</pattern><shadedPattern>io.splashdam.relocated</shadedPattern></relocation>
+                <relocation>
+                  <pattern>io.splashdam</pattern><shadedPattern>io.splashdam.relocated</shadedPattern>
+                  <!-- Sources pass through all rules, not only the first one that matches. -->
+                  <excludes><exclude>io.splashdam.relocated.*</exclude></excludes>
+                </relocation>
               </relocations>
             </configuration>
           </execution>
