@@ -57,6 +57,13 @@ final class OffsetMetadata {
         added.removeAll(resumed);
         Map<TopicPartition, String> found = logClient.committedMetadata(applicationId, added);
         boolean isReset = committed.stream().map(found::get).anyMatch(""::equals);
+        if (isReset) {
+            log.warn(
+                    "Application {}: a tool has set offsets of {}. Windows, joins and suppress forget their stream"
+                            + " time, so closed windows can open again",
+                    applicationId,
+                    added);
+        }
         found.forEach((partition, text) -> {
             CommitMetadata metadata = CommitMetadata.decode(text);
             Objects.requireNonNull(queues.get(partition))

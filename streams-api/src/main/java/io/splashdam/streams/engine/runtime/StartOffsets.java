@@ -99,11 +99,26 @@ final class StartOffsets {
         OffsetReset reset = reset(partition.topic());
         return switch (reset.kind()) {
             case EARLIEST -> logClient.beginningOffset(partition);
-            case LATEST -> logClient.endOffset(partition);
+            case LATEST -> latest(partition);
             case BY_DURATION -> logClient.offsetForTime(partition, nowMs - reset.backMs());
             case NONE ->
                 throw new IllegalStateException("Expected an offset reset for " + partition + ", but it has none");
         };
+    }
+
+    /** The partition may have been added while the application was stopped, so that its records were not meant. */
+    private long latest(TopicPartition partition) {
+        long end = logClient.endOffset(partition);
+        long beginning = logClient.beginningOffset(partition);
+        if (end > beginning) {
+            log.warn(
+                    "Application {} skips the offsets {} to {} of {}, because of auto.offset.reset=latest",
+                    config.applicationId(),
+                    beginning,
+                    end - 1,
+                    partition);
+        }
+        return end;
     }
 
     /** Returns the offset reset policy of a topic. Repartition topics are read from their beginning. */
