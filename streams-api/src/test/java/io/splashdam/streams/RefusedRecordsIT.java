@@ -208,7 +208,8 @@ class RefusedRecordsIT {
                 Silent.class);
 
         assertThat(Rig.failureOf(app))
-                .hasMessageStartingWith("Topic in, partition 0, offset 0, operator KSTREAM-" + operator)
+                .hasMessageStartingWith("Topic in, partition 0, offset 0, operator ")
+                .hasMessageContaining(", KSTREAM-" + operator)
                 .hasMessageContaining("its exception handler returned null");
     }
 }

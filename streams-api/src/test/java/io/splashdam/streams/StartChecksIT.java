@@ -69,7 +69,7 @@ class StartChecksIT {
             assertThatThrownBy(() -> app(splashdam, "a").start())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining(
-                            "KSTREAM-JOIN-0000000004 joins topic left with 2 partitions" + " and topic right with 3")
+                            "KSTREAM-JOIN-0000000004) joins topic left with 2 partitions" + " and topic right with 3")
                     .hasMessageContaining("repartition()");
         }
     }
@@ -162,7 +162,8 @@ class StartChecksIT {
             assertThatThrownBy(
                             () -> driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageContaining("operator KSTREAM-REDUCE")
+                    .hasMessageContaining("operator reduce (StartChecksIT.java:")
+                    .hasMessageContaining(", KSTREAM-REDUCE")
                     .hasMessageContaining("java.lang.String cannot be written by LongSerde")
                     .hasMessageContaining("Materialized");
         }

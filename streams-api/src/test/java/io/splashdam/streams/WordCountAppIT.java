@@ -167,7 +167,8 @@ class WordCountAppIT {
             KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam));
             assertThatThrownBy(app::start)
                     .isInstanceOf(TopologyException.class)
-                    .hasMessageContaining("KSTREAM-SOURCE-0000000000 has no key serde");
+                    .hasMessageContaining("operator stream (WordCountAppIT.java:")
+                    .hasMessageContaining("KSTREAM-SOURCE-0000000000) has no key serde");
             assertThat(app.state()).isEqualTo(State.CREATED);
         }
     }
@@ -202,7 +203,8 @@ class WordCountAppIT {
                 assertThat(app.failure())
                         .isInstanceOf(ProcessingFailure.class)
                         .hasMessageContaining(
-                                "Topic lines, partition 1, offset 2, operator KSTREAM-MAPVALUES-0000000001");
+                                "Topic lines, partition 1, offset 2, operator mapValues (WordCountAppIT.java:")
+                        .hasMessageContaining("KSTREAM-MAPVALUES-0000000001)");
                 assertThat(splashdam.client().endOffset("counted", 0)
                                 + splashdam.client().endOffset("counted", 1))
                         .isZero();

@@ -36,7 +36,7 @@ final class StartChecks {
                         && !topology.isRepartition(sink.topic())
                         && isMissing(sink.topic(), logClient)) {
                     throw new StartFailure(
-                            "Topic " + sink.topic() + ", which " + sink.name()
+                            "Topic " + sink.topic() + ", which the operator " + topology.nodeLabel(sink.name())
                                     + " writes, does not exist; create it before the application starts, or set create.missing.topics=true");
                 }
             }

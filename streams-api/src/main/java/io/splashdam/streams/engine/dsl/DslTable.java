@@ -275,11 +275,11 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         String kept = named != null ? named.name() + "-store" : graph.storeName(null, "KTABLE-SUPPRESS-");
         long openMs = origin.windowOpenMs();
         if (limit == null && openMs == TableOrigin.NO_WINDOWS) {
-            throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but " + node
+            throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but " + graph.builder().label(node)
                     + " is none; use untilTimeLimit, or suppress directly behind the windowed aggregation");
         }
         if (origin.isVersioned()) {
-            String reason = "suppress() is only supported for tables without versions, but " + node
+            String reason = "suppress() is only supported for tables without versions, but " + graph.builder().label(node)
                     + " has them, or inherits them; leave suppress out, or the versioned store";
             if (store != null) {
                 throw new TopologyException(reason);

@@ -93,7 +93,7 @@ final class RepartitionMerger {
             if (graph.builder().hasRepartition(provisional.topic())) {
                 SinkNode sink = (SinkNode) nodes.node(provisional.sink());
                 String parent = nodes.upstream(provisional.filter()).get(0);
-                graph.addRepartition(wanted, parent, sink.keySerde(), sink.valueSerde(), 0, null);
+                graph.builder().onBehalfOf(sink.name(), () -> graph.addRepartition(wanted, parent, sink.keySerde(), sink.valueSerde(), 0, null));
                 nodes.moveBehind(provisional.source(), wanted.names());
                 remove(nodes, provisional, wanted.source());
             }
@@ -113,7 +113,7 @@ final class RepartitionMerger {
         byCause(nodes).forEach((cause, caused) -> {
             caused.retainAll(candidates);
             if (!caused.isEmpty()) {
-                replace(nodes, cause, caused);
+                graph.builder().onBehalfOf(caused.iterator().next().sink(), () -> replace(nodes, cause, caused));
             }
         });
         candidates.clear();

@@ -27,7 +27,8 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
     }
 
     void addTo(Graph graph, String node) {
-        addTo(graph);
+        // A later operator may be the first that requires the store.
+        graph.builder().onBehalfOf(node, () -> addTo(graph));
         graph.builder().connect(node, kept.name());
     }
 }

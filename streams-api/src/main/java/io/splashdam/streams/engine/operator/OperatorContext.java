@@ -16,6 +16,9 @@ public interface OperatorContext {
     /** Returns the name of the operator's node in the topology. */
     String name();
 
+    /** Returns how messages name a node: with the call that has added it. */
+    String label(String node);
+
     /** Returns the id of the application, which is also the id of its consumer group. */
     String applicationId();
 

@@ -110,7 +110,7 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
     public <K, V> void forward(Record<K, V> record, String childName) {
         int child = output.indexOf(childName);
         if (child < 0) {
-            throw new StreamsException("Processor " + context.name() + " has no child " + childName + ", but "
+            throw new StreamsException("Processor " + context.label(context.name()) + " has no child " + childName + ", but "
                     + output.children() + "; name the child with Named.as");
         }
         output.forward(row(record), child);

@@ -406,7 +406,7 @@ public final class Engine implements AutoCloseable {
             wiring.downstreamTimes().addOffsets(nextOffsets);
             storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.of(e, ProcessingFailure.IN_COMMIT);
+            throw taskRunner.commitFailure(e);
         }
         committing.putAll(nextOffsets);
         taskRunner.onCommitBegun();

@@ -153,7 +153,7 @@ public final class GlobalStores implements AutoCloseable {
         int partitions = logClient.partitionCount(topic);
         if (partitions < 0) {
             throw new StartFailure("Topic " + topic + ", which fills the global store "
-                    + part.stores().get(0).name()
+                    + topology.storeLabel(part.stores().get(0).name())
                     + ", does not exist; create it before the application starts, or set create.missing.topics=true");
         }
         return partitions;
@@ -271,7 +271,7 @@ public final class GlobalStores implements AutoCloseable {
                         .onProcessed(partition, batch.offset(batch.records().count() - 1));
             }
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.of(e, ProcessingFailure.IN_PUNCTUATION);
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
         store.position(partition.partition(), batch.nextOffset(), nowMs);
         Long end = unreachedEnds.get(partition);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.errors.StreamsException;
 import java.util.Objects;
@@ -26,7 +27,7 @@ public final class ProcessingFailure extends StreamsException {
      *
      * @param otherwise describes the place if the record's position is unknown
      */
-    static RuntimeException of(OperatorFailure failure, String otherwise) {
+    static RuntimeException of(OperatorFailure failure, ProcessorTopology topology, String otherwise) {
         Throwable cause = failure.getCause();
         if (cause instanceof LogAccessFailure || cause instanceof CommitFailure) {
             return (RuntimeException) cause;
@@ -35,6 +36,6 @@ public final class ProcessingFailure extends StreamsException {
                 ? " (is the serde of this operator's key or value the right one?)"
                 : "";
         String place = Objects.requireNonNullElse(failure.record(), otherwise);
-        return new ProcessingFailure(place + ", operator " + failure.operator() + ": " + cause + hint, cause);
+        return new ProcessingFailure(place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + cause + hint, cause);
     }
 }

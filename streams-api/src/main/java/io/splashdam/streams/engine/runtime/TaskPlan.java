@@ -59,7 +59,7 @@ public record TaskPlan(
                     .flatMap(source -> source.topics().stream()
                             .map(topic -> topology.isRepartition(topic)
                                     ? repartitionPartitionCounts.getOrDefault(topic, 0)
-                                    : existing(source, topic, partitionCount)))
+                                    : existing(topology.nodeLabel(source.name()), topic, partitionCount)))
                     .max(Integer::compare)
                     .orElse(0);
             partitions.put(part.id(), tasks);
@@ -118,12 +118,12 @@ public record TaskPlan(
         return partitions.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    private static int existing(SourceNode source, String topic, ToIntFunction<String> partitionCount) {
+    private static int existing(String source, String topic, ToIntFunction<String> partitionCount) {
         int count = partitionCount.applyAsInt(topic);
         if (count < 0) {
             throw new StartFailure(
                     StartFailure.Kind.MISSING_SOURCE_TOPIC,
-                    "Topic " + topic + ", which " + source.name()
+                    "Topic " + topic + ", which the operator " + source
                             + " reads, does not exist; create it before the application starts, or set create.missing.topics=true");
         }
         return count;

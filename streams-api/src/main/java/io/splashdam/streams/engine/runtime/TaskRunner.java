@@ -82,7 +82,7 @@ final class TaskRunner {
             updateIdling();
             return records;
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.of(e, ProcessingFailure.OF_RECORD);
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);
         }
     }
 
@@ -118,7 +118,7 @@ final class TaskRunner {
             hasUncommitted |= watermarks.advance(nowMs) || hasPunctuated;
             return hasPunctuated;
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.of(e, ProcessingFailure.IN_PUNCTUATION);
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
     }
 
@@ -147,10 +147,15 @@ final class TaskRunner {
                 }
             }
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.of(e, ProcessingFailure.IN_PUNCTUATION);
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
         hasUncommitted |= hasChanged;
         return hasChanged;
+    }
+
+    /** Returns the exception for an operator that has failed while a commit began. */
+    RuntimeException commitFailure(OperatorFailure failure) {
+        return ProcessingFailure.of(failure, topology, ProcessingFailure.IN_COMMIT);
     }
 
     DeferredWork deferred() {
@@ -162,7 +167,7 @@ final class TaskRunner {
         try {
             deferred.forwardReady(localPartitions::drain);
         } catch (OperatorFailure e) {
-            throw ProcessingFailure.of(e, ProcessingFailure.OF_RECORD);
+            throw ProcessingFailure.of(e, topology, ProcessingFailure.OF_RECORD);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.function.UnaryOperator;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -43,14 +44,16 @@ import org.jspecify.annotations.Nullable;
 final class FailurePolicy implements OperatorFailureHandler {
 
     private final TaskId taskId;
+    private final UnaryOperator<String> labels;
     private final TaskProgress taskProgress;
     private final ExceptionHandlers handlers;
     private final Outputs outputs;
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
 
-    FailurePolicy(TaskId taskId, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
+    FailurePolicy(TaskId taskId, UnaryOperator<String> labels, TaskProgress taskProgress, ExceptionHandlers handlers, Outputs outputs) {
         this.taskId = taskId;
+        this.labels = labels;
         this.taskProgress = taskProgress;
         this.handlers = handlers;
         this.outputs = outputs;
@@ -247,12 +250,13 @@ final class FailurePolicy implements OperatorFailureHandler {
                 taskId,
                 in.timestampMs(),
                 origin != null && hasRecord ? origin.rawKey() : in.key().copyOfBytes(),
-                origin != null && hasRecord ? origin.rawValue() : in.value().copyOfBytes());
+                origin != null && hasRecord ? origin.rawValue() : in.value().copyOfBytes(),
+                labels.apply(operator));
     }
 
     private ErrorHandlerContext describePunctuation(String operator) {
         return new DefaultErrorHandlerContext(
-                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null);
+                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null, labels.apply(operator));
     }
 
     /** Writes the dead letters of a failure if that is possible without a commit, and returns the failure. */

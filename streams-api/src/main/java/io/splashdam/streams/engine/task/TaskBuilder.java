@@ -95,6 +95,7 @@ public final class TaskBuilder {
                 WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null);
         this.policy = new FailurePolicy(
                 new TaskId(part.id(), partition),
+                topology::nodeLabel,
                 taskProgress,
                 environment.handlers().forTask(),
                 environment.outputs());
@@ -123,26 +124,31 @@ public final class TaskBuilder {
         all.addAll(topology.globals());
         for (SubTopology part : all) {
             for (SourceNode source : part.sources()) {
-                serdes.key(source.name(), source.keySerde());
+                serdes.key(user(topology, source.name()), source.keySerde());
                 if (!isLocal || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
-                    serdes.value(source.name(), source.valueSerde());
+                    serdes.value(user(topology, source.name()), source.valueSerde());
                 }
             }
             for (StoreSpec store : part.stores()) {
                 serdes.key(
-                        "store " + store.name(),
+                        "store " + topology.storeLabel(store.name()),
                         topology.storeSerdes(store.name()).key());
                 serdes.value(
-                        "store " + store.name(),
+                        "store " + topology.storeLabel(store.name()),
                         topology.storeSerdes(store.name()).value());
             }
             for (SinkNode sink : part.sinks()) {
-                serdes.key(sink.name(), sink.keySerde());
+                serdes.key(user(topology, sink.name()), sink.keySerde());
                 if (!isLocal || !isValueless(topology, sink.topic())) {
-                    serdes.value(sink.name(), sink.valueSerde());
+                    serdes.value(user(topology, sink.name()), sink.valueSerde());
                 }
             }
         }
+    }
+
+    /** Names a node that needs a serde. */
+    private static String user(ProcessorTopology topology, String node) {
+        return "operator " + topology.nodeLabel(node);
     }
 
     /**
@@ -240,10 +246,10 @@ public final class TaskBuilder {
     private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         DefaultSerdes serdes = environment.serdes();
         return new RecordFormat(
-                Codecs.forTopic(serdes.key(node, keySerde), topicInLog(topic)),
+                Codecs.forTopic(serdes.key(user(topology, node), keySerde), topicInLog(topic)),
                 environment.localPartitions() != null && isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
-                        : Codecs.forTopic(serdes.value(node, valueSerde), topicInLog(topic)),
+                        : Codecs.forTopic(serdes.value(user(topology, node), valueSerde), topicInLog(topic)),
                 topology.hasChangeValues(topic));
     }
 
@@ -268,8 +274,8 @@ public final class TaskBuilder {
     private Operator sink(SinkNode sink) {
         DefaultSerdes serdes = environment.serdes();
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
-            Serde<?> keySerde = serdes.outputKey(sink.name(), sink.keySerde());
-            Serde<?> valueSerde = serdes.outputValue(sink.name(), sink.valueSerde());
+            Serde<?> keySerde = serdes.outputKey(user(topology, sink.name()), sink.keySerde());
+            Serde<?> valueSerde = serdes.outputValue(user(topology, sink.name()), sink.valueSerde());
             return new DynamicTopicSink(topics, topic -> {
                 RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
                 return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
@@ -287,8 +293,8 @@ public final class TaskBuilder {
                 : format(
                         sink.name(),
                         topic,
-                        serdes.outputKey(sink.name(), sink.keySerde()),
-                        serdes.outputValue(sink.name(), sink.valueSerde()));
+                        serdes.outputKey(user(topology, sink.name()), sink.keySerde()),
+                        serdes.outputValue(user(topology, sink.name()), sink.valueSerde()));
         return new TopicSink(sink, topicInLog(topic), target, format, policy, partition);
     }
 
@@ -326,6 +332,11 @@ public final class TaskBuilder {
         @Override
         public String name() {
             return node.name();
+        }
+
+        @Override
+        public String label(String name) {
+            return topology.nodeLabel(name);
         }
 
         @Override
@@ -399,7 +410,7 @@ public final class TaskBuilder {
         @Override
         public RawStore store(String name) {
             if (stores == null || !node.stores().contains(name)) {
-                throw new TopologyException("processor " + node.name() + " is not connected to store " + name
+                throw new TopologyException("processor " + label(node.name()) + " is not connected to store " + name
                         + "; name it where the processor is added, or with connectProcessorAndStateStores");
             }
             return stores.store(name);
@@ -443,25 +454,25 @@ public final class TaskBuilder {
         @Override
         public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.forStore(
-                    environment.serdes().key(node.name(), chosen), topology.storeTopic(applicationId(), store));
+                    environment.serdes().key(user(topology, node.name()), chosen), topology.storeTopic(applicationId(), store));
         }
 
         @Override
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.forStoreValues(
-                    environment.serdes().value(node.name(), chosen),
+                    environment.serdes().value(user(topology, node.name()), chosen),
                     topology.storeTopic(applicationId(), store),
                     topology.hasHeaders(store));
         }
 
         @Override
         public Serde<?> defaultKeySerde() {
-            return environment.serdes().key(node.name(), null);
+            return environment.serdes().key(user(topology, node.name()), null);
         }
 
         @Override
         public Serde<?> defaultValueSerde() {
-            return environment.serdes().value(node.name(), null);
+            return environment.serdes().value(user(topology, node.name()), null);
         }
     }
 }

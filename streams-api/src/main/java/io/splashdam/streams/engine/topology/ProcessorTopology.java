@@ -114,6 +114,29 @@ public class ProcessorTopology {
         return found != null && found.hasChangeValues();
     }
 
+    /**
+     * Returns how messages name a node: {@code to (Pages.java:31, KSTREAM-SINK-0000000004)}. An unknown name is returned
+     * as it is.
+     */
+    public final String nodeLabel(String node) {
+        return graph().callSites().nodeLabel(node);
+    }
+
+    /** Returns how messages name a store: {@code counts of count (Pages.java:30)}. An unknown name is returned as it is. */
+    public final String storeLabel(String store) {
+        return graph().callSites().storeLabel(store);
+    }
+
+    /** Returns the call that has added a node. */
+    public final Optional<CallSite> nodeCallSite(String node) {
+        return Optional.ofNullable(graph().callSites().nodes().get(node));
+    }
+
+    /** Returns the call that has created a store. For a table, this is the call where the store can be given a name. */
+    public final Optional<CallSite> storeCallSite(String store) {
+        return Optional.ofNullable(graph().callSites().stores().get(store));
+    }
+
     /** Returns the names of all state stores. */
     public final Set<String> storeNames() {
         return graph().stores().keySet();

@@ -24,6 +24,8 @@ public final class TopologyBuilder {
     private final Set<String> globalSources = new LinkedHashSet<>();
     private final Set<String> globalStores = new LinkedHashSet<>();
     private final List<ConnectorRef> connectors = new ArrayList<>();
+    private final CallSites callSites = new CallSites();
+    private @Nullable CallSite earlierCall;
     private boolean isDeferring;
     private @Nullable TopologyException deferred;
 
@@ -53,6 +55,26 @@ public final class TopologyBuilder {
         }
     }
 
+    /** Runs an action that completes an earlier call. What it adds is attributed to the call that has added a node. */
+    public void onBehalfOf(String node, Runnable action) {
+        CallSite before = earlierCall;
+        earlierCall = callSites.nodes().get(node);
+        try {
+            action.run();
+        } finally {
+            earlierCall = before;
+        }
+    }
+
+    /** See {@link ProcessorTopology#nodeLabel}. */
+    public String label(String node) {
+        return callSites.nodeLabel(node);
+    }
+
+    private CallSite callSite() {
+        return earlierCall != null ? earlierCall : CallSite.current();
+    }
+
     /**
      * Adds a node.
      *
@@ -65,9 +87,11 @@ public final class TopologyBuilder {
             reject("node " + topologyNode.name() + " has no parent; name the nodes that its records come from");
         }
         if (nodes.containsKey(topologyNode.name())) {
-            reject("two nodes are named " + topologyNode.name() + "; give one of them another name with Named.as");
+            reject("two nodes are named " + topologyNode.name() + ", those of " + callSites.nodes().get(topologyNode.name())
+                    + " and " + callSite() + "; give one of them another name with Named.as");
             return this;
         }
+        callSites.nodes().put(topologyNode.name(), callSite());
         for (String parent : topologyNode.parents()) {
             if (parent.equals(topologyNode.name())) {
                 reject("node " + parent + " is its own parent, which would create a cycle;"
@@ -103,7 +127,7 @@ public final class TopologyBuilder {
                 checkPattern(other, source);
                 for (String topic : source.topics()) {
                     if (other.topics().contains(topic)) {
-                        reject("topic " + topic + " is read by " + other.name() + " and by " + source.name()
+                        reject("topic " + topic + " is read by " + label(other.name()) + " and by " + label(source.name())
                                 + "; call stream once and use its result twice");
                     }
                 }
@@ -118,8 +142,8 @@ public final class TopologyBuilder {
         }
         for (String topic : other.topics()) {
             if (pattern.matcher(topic).matches()) {
-                reject("topic " + topic + " is read by " + other.name()
-                        + " and also matches the pattern " + pattern + " of " + source.name()
+                reject("topic " + topic + " is read by " + label(other.name())
+                        + " and also matches the pattern " + pattern + " of " + label(source.name())
                         + "; use a more specific pattern");
             }
         }
@@ -128,11 +152,11 @@ public final class TopologyBuilder {
     private void checkStores(ProcessorNode processor) {
         for (String store : processor.stores()) {
             if (!stores.containsKey(store)) {
-                reject("processor " + processor.name() + " uses the unknown store " + store
+                reject("processor " + label(processor.name()) + " uses the unknown store " + store
                         + "; add it before, with addStateStore");
             }
             if (globalStores.contains(store)) {
-                reject("processor " + processor.name() + " is connected to the global store " + store
+                reject("processor " + label(processor.name()) + " is connected to the global store " + store
                         + "; remove the connection: every processor can read global stores without one");
             }
         }
@@ -145,8 +169,11 @@ public final class TopologyBuilder {
      */
     public TopologyBuilder addStore(StoreSpec store, StoreSerdes serdes) {
         storeSerdes.put(store.name(), serdes);
-        if (stores.putIfAbsent(store.name(), store) != null) {
-            reject("two stores are named " + store.name() + "; give one of them another name with Materialized.as");
+        if (stores.putIfAbsent(store.name(), store) == null) {
+            callSites.stores().put(store.name(), callSite());
+        } else {
+            reject("two stores are named " + store.name() + ", those of " + callSites.stores().get(store.name())
+                    + " and " + callSite() + "; give one of them another name with Materialized.as");
         }
         StoreSpec expiry = store.expiry();
         return expiry == null ? this : addStore(expiry, new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()));
@@ -241,7 +268,7 @@ public final class TopologyBuilder {
 
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
-        return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors);
+        return TopologyGraph.create(nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors, callSites.copy());
     }
 
     /** Returns a view through which the nodes that have been added can be changed. */

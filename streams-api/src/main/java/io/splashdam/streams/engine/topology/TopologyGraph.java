@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * @param subTopologies the sub-topologies that tasks run
  * @param globals the sub-topologies that fill a global store
  * @param connectors the connectors that run together with the topology
+ * @param callSites where the application has added the nodes and stores
  */
 public record TopologyGraph(
         Map<String, TopologyNode> nodes,
@@ -33,7 +34,8 @@ public record TopologyGraph(
         Map<String, Set<String>> joined,
         List<SubTopology> subTopologies,
         List<SubTopology> globals,
-        List<ConnectorRef> connectors) {
+        List<ConnectorRef> connectors,
+        CallSites callSites) {
     /** Copies the collections, so that the record is immutable. */
     public TopologyGraph {
         nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
@@ -54,7 +56,8 @@ public record TopologyGraph(
             Map<String, Repartition> repartitions,
             Map<String, Set<String>> joined,
             Set<String> globalSources,
-            List<ConnectorRef> connectors) {
+            List<ConnectorRef> connectors,
+        CallSites callSites) {
         Map<Boolean, List<SubTopology>> cut = new SubTopologyPartitioner(nodes, stores)
                 .subTopologies().stream()
                         .collect(Collectors.partitioningBy(part ->
@@ -67,11 +70,12 @@ public record TopologyGraph(
                 joined,
                 cut.getOrDefault(false, List.of()),
                 cut.getOrDefault(true, List.of()),
-                connectors);
+                connectors,
+                callSites);
     }
 
     TopologyGraph withoutConnectors() {
-        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, subTopologies, globals, List.of());
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, subTopologies, globals, List.of(), callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the sources that tasks read. */
@@ -87,7 +91,7 @@ public record TopologyGraph(
                             .toList(),
                     part.stores()));
         }
-        return new TopologyGraph(changed, stores, storeSerdes, repartitions, joined, parts, globals, connectors);
+        return new TopologyGraph(changed, stores, storeSerdes, repartitions, joined, parts, globals, connectors, callSites);
     }
 
     TopologyGraph merged() {
@@ -101,7 +105,7 @@ public record TopologyGraph(
                 .filter(node -> names.contains(node.name()))
                 .toList();
         List<SubTopology> one = all.isEmpty() ? List.of() : List.of(new SubTopology(0, all, used));
-        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors);
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors, callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
@@ -124,7 +128,8 @@ public record TopologyGraph(
                 joined,
                 parts.apply(subTopologies),
                 parts.apply(globals),
-                connectors);
+                connectors,
+                callSites);
     }
 
     List<Copartition> copartitions() {
@@ -132,7 +137,7 @@ public record TopologyGraph(
         joined.forEach((operator, inputs) -> {
             Set<String> topics = new LinkedHashSet<>();
             inputs.forEach(input -> addTopicsAbove(input, topics));
-            found.add(new Copartition(operator, List.copyOf(topics)));
+            found.add(new Copartition(callSites.nodeLabel(operator), List.copyOf(topics)));
         });
         return found;
     }

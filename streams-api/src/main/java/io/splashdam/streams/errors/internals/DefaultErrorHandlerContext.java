@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link ErrorHandlerContext}. Must be used by the task's thread only.
  *
  * @param taskContext the context for a deprecated deserialization exception handler; null for other handlers
+ * @param operatorLabel how messages name the operator
  */
 // The arrays are never compared.
 @SuppressWarnings("ArrayRecordComponent")
@@ -24,8 +25,24 @@ public record DefaultErrorHandlerContext(
         TaskId taskId,
         long timestamp,
         byte @Nullable [] sourceRawKey,
-        byte @Nullable [] sourceRawValue)
+        byte @Nullable [] sourceRawValue,
+        String operatorLabel)
         implements ErrorHandlerContext {
+
+    /** Creates a context with the arguments of the constructor in Kafka Streams. */
+    public DefaultErrorHandlerContext(
+            @Nullable ProcessorContext taskContext,
+            @Nullable String topic,
+            int partition,
+            long offset,
+            Headers headers,
+            String processorNodeId,
+            TaskId taskId,
+            long timestamp,
+            byte @Nullable [] sourceRawKey,
+            byte @Nullable [] sourceRawValue) {
+        this(taskContext, topic, partition, offset, headers, processorNodeId, taskId, timestamp, sourceRawKey, sourceRawValue, processorNodeId);
+    }
 
     /** Returns the context of the task. It is present only for a deserialization exception handler. */
     public Optional<ProcessorContext> processorContext() {
@@ -37,6 +54,6 @@ public record DefaultErrorHandlerContext(
         String read = topic == null
                 ? "no input record"
                 : "topic " + topic + ", partition " + partition + ", offset " + (offset < 0 ? "unknown" : "" + offset);
-        return read + ", operator " + processorNodeId + ", task " + taskId;
+        return read + ", operator " + operatorLabel + ", task " + taskId;
     }
 }

@@ -161,8 +161,8 @@ class AsyncTopologyTest {
             assertThatThrownBy(
                             () -> driver.createInputTopic("in", STRING, STRING).pipeInput("k", "bad"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessage("Topic in, partition 0, offset 1, operator KSTREAM-MAPASYNC-0000000001:"
-                            + " java.lang.IllegalStateException: HTTP 500")
+                    .hasMessageStartingWith("Topic in, partition 0, offset 1, operator mapAsync (AsyncTopologyTest.java:")
+                    .hasMessageEndingWith("KSTREAM-MAPASYNC-0000000001): java.lang.IllegalStateException: HTTP 500")
                     .hasCauseInstanceOf(IllegalStateException.class);
         }
     }
@@ -175,7 +175,7 @@ class AsyncTopologyTest {
         try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
             assertThatThrownBy(
                             () -> driver.createInputTopic("in", STRING, STRING).pipeInput("k", "1"))
-                    .hasMessageStartingWith("Topic in, partition 0, offset 0, operator KSTREAM-MAPVALUES-");
+                    .hasMessageStartingWith("Topic in, partition 0, offset 0, operator mapValues (");
         }
     }
 

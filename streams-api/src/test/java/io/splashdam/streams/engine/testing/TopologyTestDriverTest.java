@@ -190,7 +190,8 @@ class TopologyTestDriverTest {
             topic.pipeInput("k", "1");
             assertThatThrownBy(() -> topic.pipeInput("k", "x"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageContaining("Topic in, partition 0, offset 1, operator KSTREAM-MAPVALUES-0000000001")
+                    .hasMessageContaining("Topic in, partition 0, offset 1, operator mapValues (")
+                    .hasMessageContaining("KSTREAM-MAPVALUES-0000000001)")
                     .hasCauseInstanceOf(NumberFormatException.class);
         }
     }
@@ -204,7 +205,8 @@ class TopologyTestDriverTest {
             TestInputTopic<String, String> topic = driver.createInputTopic("in", STRING, STRING);
             assertThatThrownBy(() -> topic.pipeInput("k", "x"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageContaining("operator KSTREAM-SINK-0000000002")
+                    .hasMessageContaining("operator to (TopologyTestDriverTest.java:")
+                    .hasMessageContaining("KSTREAM-SINK-0000000002)")
                     .hasMessageContaining("java.lang.String cannot be written by LongSerde");
         }
     }
@@ -227,7 +229,7 @@ class TopologyTestDriverTest {
         in.mapValues(value -> value.length()).to("out");
         assertThatThrownBy(() -> new TopologyTestDriver(builder.build()))
                 .isInstanceOf(TopologyException.class)
-                .hasMessageContaining("KSTREAM-SINK-0000000002 has no value serde")
+                .hasMessageContaining("KSTREAM-SINK-0000000002) has no value serde")
                 .hasMessageContaining("default.value.serde");
     }
 }
