@@ -16,6 +16,11 @@ public interface Sink extends AutoCloseable {
     /** Returns the offset of the next record to write, by partition. A missing partition is read from its beginning. */
     Map<TopicPartition, Long> positions();
 
+    /** Returns true if the target stores the positions. They are then checked against the history of the log. */
+    default boolean storesPositions() {
+        return false;
+    }
+
     /**
      * Writes the records atomically if the target supports it. When the method returns, the records are durable in the
      * target.

@@ -5,7 +5,11 @@ import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Represents a record of a topic that a {@link Sink} is to write. The arrays must not be modified. */
+/**
+ * Represents a record of a topic that a {@link Sink} is to write. The arrays must not be modified.
+ *
+ * @param topicId the id of the topic, or an empty string if the brokers do not report it
+ */
 // Instances are never compared, and copying the arrays would cost time for each record.
 @SuppressWarnings("ArrayRecordComponent")
 public record SinkRecord(
@@ -14,9 +18,24 @@ public record SinkRecord(
         long timestampMs,
         byte @Nullable [] key,
         byte @Nullable [] value,
-        List<Header> headers) {
-    /** Returns an identifier that is the same each time the record is read, such as {@code orders-3-17}. */
+        List<Header> headers,
+        String topicId) {
+    /** Creates a record of a topic whose id is unknown. */
+    public SinkRecord(
+            TopicPartition partition,
+            long offset,
+            long timestampMs,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<Header> headers) {
+        this(partition, offset, timestampMs, key, value, headers, "");
+    }
+
+    /**
+     * Returns an identifier that is the same each time the record is read, such as {@code orders-3-17-TOPIC_ID}. No
+     * record of a later topic with the same name has it.
+     */
     public String id() {
-        return partition + "-" + offset;
+        return partition + "-" + offset + (topicId.isEmpty() ? "" : "-" + topicId);
     }
 }

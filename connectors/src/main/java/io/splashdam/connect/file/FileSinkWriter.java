@@ -117,6 +117,11 @@ final class FileSinkWriter implements Sink {
     }
 
     @Override
+    public boolean storesPositions() {
+        return true;
+    }
+
+    @Override
     public Map<TopicPartition, Long> positions() {
         return Map.copyOf(positions);
     }

@@ -50,11 +50,19 @@ final class JdbcSinkWriter implements Sink {
         return sink.database().openTable(connection, sink.table(), () -> {
             JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), connection);
             writer.offsets.create();
+            for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
+                writer.offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
+            }
             for (TopicPartition partition : context.partitions()) {
                 writer.offsets.takeOver(partition, context.topicIds().get(partition.topic()));
             }
             return writer;
         });
+    }
+
+    @Override
+    public boolean storesPositions() {
+        return true;
     }
 
     @Override

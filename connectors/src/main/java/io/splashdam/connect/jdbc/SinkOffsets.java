@@ -1,5 +1,7 @@
 package io.splashdam.connect.jdbc;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import java.io.IOException;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * partitions, so that earlier instances can no longer commit. Owned by the thread of the connector's task.
  */
 final class SinkOffsets {
+    private static final Logger log = LoggerFactory.getLogger(SinkOffsets.class);
+    private static final String OF_EARLIER_TOPIC =
+            " WHERE connector = ? AND topic = ? AND topic_id <> ? AND next_offset >= 0";
     private static final String OF_PARTITION = " WHERE connector = ? AND topic = ? AND part = ?";
 
     private final JdbcSink sink;
@@ -75,8 +80,46 @@ final class SinkOffsets {
     }
 
     /**
+     * Discards the offsets that were stored with another id of the topic, so that it is written from its beginning.
+     *
+     * @throws IOException if the sink appends rows, and the table is not empty
+     */
+    void discardOfEarlierTopic(String topic, String topicId) throws SQLException, IOException {
+        if (!hasRow("SELECT part FROM " + sink.offsetTable() + OF_EARLIER_TOPIC, id, topic, topicId)) {
+            return;
+        }
+        // The search for the table can roll back, which must not undo the changes for other topics.
+        connection.commit();
+        String table = DatabaseTable.find(sink.database(), connection, sink.table()).sql();
+        boolean hasRows = hasRow("SELECT 1 FROM " + table);
+        if (hasRows && sink.keyColumns().isEmpty()) {
+            throw new IOException("table " + sink.table() + " has rows of an earlier topic " + topic + ", which was"
+                    + " deleted or reset, and without key.columns they could be inserted twice; empty the table, or"
+                    + " keep its rows with DELETE FROM " + sink.offsetTable() + " WHERE connector = '" + id
+                    + "' AND topic = '" + topic + "'");
+        }
+        update("UPDATE " + sink.offsetTable() + " SET next_offset = -1" + OF_EARLIER_TOPIC, id, topic, topicId);
+        log.warn(
+                "Topic {} was deleted and created again, or reset; {} writes it from its beginning to table {}{}",
+                topic,
+                id,
+                sink.table(),
+                hasRows ? ". Existing rows remain unless their keys are written again" : "");
+    }
+
+    private boolean hasRow(String query, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            bind(statement, parameters);
+            statement.setMaxRows(1);
+            try (ResultSet found = statement.executeQuery()) {
+                return found.next();
+            }
+        }
+    }
+
+    /**
      * Increments the epoch of a partition. Waits until the open transaction of the previous instance has ended.
-     * Discards an offset that was stored with another topic id.
+     * Discards an offset that this transaction has stored with another topic id.
      */
     void takeOver(TopicPartition partition, @Nullable String topicId) throws SQLException {
         String raise = "UPDATE " + sink.offsetTable() + " SET epoch = epoch + 1" + OF_PARTITION;

@@ -16,7 +16,6 @@ import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.RecordSource;
 import io.splashdam.streams.engine.runtime.SourceBatch;
 import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.runtime.TopicStamps;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -53,7 +52,8 @@ final class SinkTask extends ConnectorTask {
     private @Nullable Sink sink;
     private volatile @Nullable RecordSource recordSource;
     private List<TopicPartition> partitions = List.of();
-    private TopicStamps stamps;
+    private @Nullable SinkProgress progress;
+    private Map<String, String> topicIds = Map.of();
     private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
@@ -72,7 +72,6 @@ final class SinkTask extends ConnectorTask {
         this.topics = List.copyOf(topics);
         this.connector = connector;
         this.logClient = logClient;
-        this.stamps = new TopicStamps(logClient);
         this.deadLetters = new DeadLetters(name, settings);
     }
 
@@ -104,25 +103,17 @@ final class SinkTask extends ConnectorTask {
         opened.open();
         partitions = partitions();
         nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
-        Map<String, String> topicIds = topicIds();
-        stamps = new TopicStamps(logClient);
-        topics.forEach(stamps::remember);
-        Map<TopicPartition, Long> committed = stamps.valid(group, logClient.committedOffsets(group));
+        topicIds = topicIds();
+        SinkProgress checked = new SinkProgress(group, topics, logClient);
+        progress = checked;
+        Map<TopicPartition, Long> committed = checked.committed();
         Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
         sink = openedSink;
         Map<TopicPartition, Long> positions = openedSink.positions();
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
         for (TopicPartition partition : partitions) {
-            long beginning = logClient.beginningOffset(partition);
-            long position = positions.getOrDefault(partition, beginning);
-            long end = logClient.endOffset(partition);
-            if (position > end) {
-                throw new IOException("the target contains " + partition + " up to offset " + position + ", but the"
-                        + " topic ends at " + end + "; if the partition has lost records, use another"
-                        + " connector name, and for files another directory");
-            }
-            source.assign(partition, Math.max(position, beginning));
+            source.assign(partition, checked.start(partition, positions));
             Long known = positions.get(partition);
             if (known != null && known > committed.getOrDefault(partition, -1L)) {
                 // The process was killed after the target had committed, but before the group had: commit the target's
@@ -200,6 +191,7 @@ final class SinkTask extends ConnectorTask {
 
     private void addPending(SourceBatch batch) throws IOException {
         RecordBatch rows = batch.records();
+        String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
         for (int row = 0; row < rows.count(); row++) {
             SinkRecord record = new SinkRecord(
                     batch.partition(),
@@ -207,7 +199,8 @@ final class SinkTask extends ConnectorTask {
                     rows.timestampMs(row),
                     bytes(rows.keys(), row),
                     bytes(rows.values(), row),
-                    rows.headers(row));
+                    rows.headers(row),
+                    topicId);
             pendingRecords.add(record);
             pendingBytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
             if (pendingBytes >= settings.maxCommitBytes() || pendingRecords.size() >= MAX_RECORDS) {
@@ -236,6 +229,9 @@ final class SinkTask extends ConnectorTask {
         OutputTransaction commit = open(transaction);
         List<SinkRecord> left = new ArrayList<>(pendingRecords);
         Map<TopicPartition, Long> next = Map.copyOf(nextOffsets);
+        if (to.storesPositions()) {
+            open(progress).announce(next, commit);
+        }
         boolean isWritten = false;
         while (!isWritten) {
             try {
@@ -248,9 +244,7 @@ final class SinkTask extends ConnectorTask {
                 throw e;
             }
         }
-        commit.offsets(next);
-        commit.offsetMetadata(stamps.metadata(next));
-        commit.commit();
+        open(progress).commit(next, commit);
         records.add(left.size());
         clearPending();
         onCommitted();
@@ -258,9 +252,7 @@ final class SinkTask extends ConnectorTask {
 
     private void commitWritten(Map<TopicPartition, Long> written, OutputTransaction commit) {
         if (!written.isEmpty()) {
-            commit.offsets(written);
-            commit.offsetMetadata(stamps.metadata(written));
-            commit.commit();
+            open(progress).commit(written, commit);
             records.add(pendingRecords.stream()
                     .filter(record -> record.offset() < written.getOrDefault(record.partition(), 0L))
                     .count());

@@ -1,5 +1,7 @@
 package io.splashdam.connect.runtime;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -21,18 +23,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   key: connector TAB source partition      value: the offset, in the format of the source; null if it was deleted
+ *   key: connector TAB TAB                   value: the id of the topic that has received the records
  * </pre>
  *
  * A task reads the offsets after it has opened its transaction, which fences earlier instances. It writes them in the
  * same transaction as the records. Used by one thread.
  */
 final class SourceOffsets {
+    private static final Logger log = LoggerFactory.getLogger(SourceOffsets.class);
     private static final long CHECK_INTERVAL_NS = 20_000_000;
     private static final Map<String, String> TOPIC_CONFIG = Map.of("cleanup.policy", "compact");
+
+    /** The source partition whose offset is the id of the target topic. */
+    private static final String TARGET = "\t";
 
     private final String topic;
     private final String prefix;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
+    private @Nullable String newTargetId;
 
     SourceOffsets(String applicationId, String connector) {
         this.topic = topicOf(applicationId);
@@ -45,6 +53,31 @@ final class SourceOffsets {
 
     static void createTopic(LogClient logClient, String applicationId) {
         logClient.createTopicIfAbsent(topicOf(applicationId), 1, TOPIC_CONFIG);
+    }
+
+    /**
+     * Returns those of the offsets that apply to the topic with this id. If it is not the topic that has received the
+     * records, all offsets are deleted with the next commit.
+     *
+     * @param topicId is empty if the brokers do not report it
+     */
+    Map<String, String> validFor(String target, String topicId, Map<String, String> committed) throws RetriableFailure {
+        Map<String, String> valid = new LinkedHashMap<>(committed);
+        String storedId = valid.remove(TARGET);
+        if (storedId != null && topicId.isEmpty()) {
+            throw new RetriableFailure("the brokers do not report the id of topic " + target, null);
+        }
+        newTargetId = topicId.isEmpty() || topicId.equals(storedId) ? null : topicId;
+        if (storedId == null || storedId.equals(topicId)) {
+            return valid;
+        }
+        log.warn(
+                "Source {} starts from its beginning, because topic {} is not the one that has received its records."
+                        + " Input that has been moved away, rotated or deleted is not read again",
+                prefix.strip(),
+                target);
+        valid.keySet().forEach(partition -> put(partition, null));
+        return Map.of();
     }
 
     /** Returns the offsets that this connector committed last, by source partition. */
@@ -92,6 +125,10 @@ final class SourceOffsets {
     }
 
     void write(Outputs outputs, long nowMs) {
+        if (newTargetId != null) {
+            put(TARGET, newTargetId);
+            newTargetId = null;
+        }
         Outputs.TopicOutput output = outputs.topic(topic);
         Row row = Row.reusable();
         changed.forEach((partition, offset) -> {

@@ -1,5 +1,7 @@
 package io.splashdam.connect.runtime;
 
+import java.util.Map;
+import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.SourceOutput;
@@ -34,6 +36,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     private final Row row = Row.reusable();
     private @Nullable OutputTransaction transaction;
     private @Nullable Source source;
+    private String topicId = "";
     private long pendingBytes;
     private long pendingRecords;
     private long pendingRejected;
@@ -82,7 +85,9 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         transaction = opened;
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
-        source = connector.open(offsets.read(logClient, this::shouldRun));
+        Map<String, String> committed = offsets.read(logClient, this::shouldRun);
+        topicId = logClient.topicId(topic);
+        source = connector.open(offsets.validFor(topic, topicId, committed));
     }
 
     @Override
@@ -110,6 +115,11 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     private void commit(Source open) throws IOException {
+        // Records are written by the name of the topic. A new topic would get them now, and again after a restart.
+        String idNow = logClient.topicId(topic);
+        if (!idNow.isEmpty() && !idNow.equals(topicId)) {
+            throw new RetriableFailure("topic " + topic + " was deleted and created again", null);
+        }
         OutputTransaction current = transaction();
         offsets.write(current, clock.millis());
         current.commit();

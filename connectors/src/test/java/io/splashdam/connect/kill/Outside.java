@@ -89,7 +89,8 @@ final class Outside implements AutoCloseable {
         for (String line : Files.readAllLines(taken(temp))) {
             if (line.startsWith(prefix) && line.indexOf('\t') > 0) {
                 String[] idAndValue = line.split("\t", 2);
-                String before = values.put(Long.parseLong(idAndValue[0].substring(prefix.length())), idAndValue[1]);
+                String offset = idAndValue[0].substring(prefix.length()).split("-", 2)[0];
+                String before = values.put(Long.parseLong(offset), idAndValue[1]);
                 assertThat(before).as("the earlier value with the same id").isIn(null, idAndValue[1]);
             }
         }

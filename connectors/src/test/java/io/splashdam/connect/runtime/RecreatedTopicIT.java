@@ -3,6 +3,14 @@ package io.splashdam.connect.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Set;
+import java.util.HashSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.broker.local.GroupOffsets;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
@@ -70,6 +78,9 @@ class RecreatedTopicIT {
             run(embedded, sink);
             createAgain();
 
+            String error = run(overTcp, sink).error();
+            assertThat(error).contains("table items has rows of an earlier topic in", "empty the table");
+            statement.execute(error.substring(error.indexOf("DELETE FROM")));
             run(overTcp, sink);
             // The same topic must have the same id on both kinds of log.
             append("f");
@@ -82,6 +93,68 @@ class RecreatedTopicIT {
         } finally {
             overTcp.close();
         }
+    }
+
+    @Test
+    void aJdbcSinkFillsAnEmptiedTableAndReplacesRowsByKey() throws SQLException {
+        String url = "jdbc:h2:mem:emptied";
+        JdbcSink sink = JdbcSink.into(Database.at(url, "", ""), "items", List.of("item"));
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE items (item VARCHAR(1) PRIMARY KEY)");
+            run(embedded, sink);
+            createAgain();
+            statement.execute("TRUNCATE TABLE items");
+            assertThat(run(embedded, sink).records()).isEqualTo(3);
+
+            createAgain();
+            assertThat(run(embedded, sink.replacing("item")).records()).isEqualTo(3);
+        }
+    }
+
+    /** A backup has the same topic id and older offsets. The topic then grows beyond the position of the target. */
+    @Test
+    void aSinkRefusesALogThatWasRestoredFromABackup(@TempDir Path temp) {
+        FileSink sink = FileSink.into(temp);
+        run(embedded, sink);
+        GroupOffsets offsets = splashdam.client().groupOffsets();
+        var backup = offsets.committedWithMetadata("app-out").join();
+        append("c");
+        run(embedded, sink);
+        offsets.commitWithMetadata("app-out", backup).join();
+        append("d");
+
+        assertThat(run(embedded, sink).error()).contains("in-0 up to offset 3", "up to 2", "restored from a backup");
+    }
+
+    @Test
+    void theIdsOfRecordsDoNotRepeat() {
+        Set<String> ids = ConcurrentHashMap.newKeySet();
+        SinkConnector sink = context -> new Discarding(context.committed(), () -> {}, ids);
+        run(embedded, sink);
+        createAgain();
+        run(embedded, sink);
+
+        assertThat(ids).hasSize(5);
+    }
+
+    @Test
+    void aSourceFillsANewTopicFromItsBeginning(@TempDir Path temp) throws IOException {
+        Path file = Files.writeString(temp.resolve("lines"), "1\n2\n");
+        try (ConnectRunner runner = new ConnectRunner("app", embedded)) {
+            runner.source("lines", "in", FileTail.of(file), SETTINGS);
+            await().until(() -> runner.status("lines").records() == 2);
+            createAgain();
+            Files.writeString(file, "3\n", StandardOpenOption.APPEND);
+            await().until(() -> runner.status("lines").records() == 2 + 3);
+        }
+        Files.writeString(file, "4\n", StandardOpenOption.APPEND);
+        try (ConnectRunner runner = new ConnectRunner("app", embedded)) {
+            runner.source("lines", "in", FileTail.of(file).once(), SETTINGS);
+            await().until(runner::isExhausted);
+        }
+
+        assertThat(run(embedded, FileSink.into(temp.resolve("out"))).records()).isEqualTo(3 + 4);
     }
 
     /** The topic is replaced during a write, so the offset of the old topic is committed to the new one. */
@@ -98,9 +171,14 @@ class RecreatedTopicIT {
                 .isEqualTo(3);
     }
 
-    private record Discarding(Map<TopicPartition, Long> positions, Runnable onWrite) implements Sink {
+    private record Discarding(Map<TopicPartition, Long> positions, Runnable onWrite, Set<String> ids) implements Sink {
+        Discarding(Map<TopicPartition, Long> positions, Runnable onWrite) {
+            this(positions, onWrite, new HashSet<>());
+        }
+
         @Override
         public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) {
+            records.forEach(record -> ids.add(record.id()));
             onWrite.run();
         }
 

@@ -1,0 +1,110 @@
+package io.splashdam.connect.runtime;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.runtime.TopicStamps;
+import io.splashdam.streams.engine.task.CommitMetadata;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the progress of a sink in its consumer group, and checks the positions of the target against it.
+ *
+ * <p>The metadata of an offset has the highest position that the target can have. A target beyond it has received
+ * records that the log no longer has, although newer records may have taken their offsets (ADR 69). Owned by the
+ * thread of the connector's task.
+ */
+final class SinkProgress {
+    private static final Logger log = LoggerFactory.getLogger(SinkProgress.class);
+    private static final String LIMIT = "@limit";
+
+    private final String group;
+    private final LogClient logClient;
+    private final TopicStamps stamps;
+    private final Map<TopicPartition, Long> committed;
+    private final Map<TopicPartition, String> committedMetadata;
+
+    /** The offsets before which the target has all records. */
+    private final Map<TopicPartition, Long> written = new HashMap<>();
+
+    /** Reads the offsets of the group. The transaction of the sink must be open. */
+    SinkProgress(String group, List<String> topics, LogClient logClient) {
+        this.group = group;
+        this.logClient = logClient;
+        this.stamps = new TopicStamps(logClient);
+        topics.forEach(stamps::remember);
+        this.committed = Map.copyOf(stamps.valid(group, logClient.committedOffsets(group)));
+        this.committedMetadata = logClient.committedMetadata(group, committed.keySet());
+    }
+
+    /** Returns the offsets that the group had when the sink was opened. */
+    Map<TopicPartition, Long> committed() {
+        return committed;
+    }
+
+    /**
+     * Returns the offset from which a partition is read.
+     *
+     * @param positions the positions that the target has returned
+     * @throws IOException if the target has records that the log has lost
+     */
+    long start(TopicPartition partition, Map<TopicPartition, Long> positions) throws IOException {
+        long beginning = logClient.beginningOffset(partition);
+        long position = positions.getOrDefault(partition, beginning);
+        long end = logClient.endOffset(partition);
+        long limit = CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
+                .emittedMs()
+                .getOrDefault(LIMIT, end);
+        if (position > Math.max(beginning, Math.min(end, limit))) {
+            throw new IOException("the target contains " + partition + " up to offset " + position + ", but the "
+                    + (position > end ? "topic ends at " + end : "log has only passed it records up to " + limit)
+                    + "; if the log was restored from a backup or has lost records, empty the target and use another"
+                    + " connector name");
+        }
+        if (position > beginning && !committed.containsKey(partition)) {
+            log.warn(
+                    "{} continues {} at offset {} of its target, which cannot be checked because the group has no"
+                            + " offset. If the log was restored from a backup, empty the target and use another"
+                            + " connector name",
+                    group,
+                    partition,
+                    position);
+        }
+        long start = Math.max(position, beginning);
+        written.put(partition, start);
+        return start;
+    }
+
+    /** Commits that the target is about to receive the records before these offsets. */
+    void announce(Map<TopicPartition, Long> nextOffsets, OutputTransaction transaction) {
+        Map<TopicPartition, Long> unchanged = new HashMap<>(written);
+        unchanged.keySet().retainAll(nextOffsets.keySet());
+        commit(unchanged, nextOffsets, transaction);
+    }
+
+    /** Commits that the target has the records before these offsets. */
+    void commit(Map<TopicPartition, Long> nextOffsets, OutputTransaction transaction) {
+        commit(nextOffsets, nextOffsets, transaction);
+        written.putAll(nextOffsets);
+    }
+
+    private void commit(
+            Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits, OutputTransaction transaction) {
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        stamps.metadata(offsets).forEach((partition, text) -> {
+            CommitMetadata stamp = CommitMetadata.decode(text);
+            Map<String, Long> entries = new TreeMap<>(stamp.emittedMs());
+            entries.put(LIMIT, limits.getOrDefault(partition, 0L));
+            metadata.put(partition, new CommitMetadata(stamp.partitionTimeMs(), entries).encode());
+        });
+        transaction.offsets(offsets);
+        transaction.offsetMetadata(metadata);
+        transaction.commit();
+    }
+}
