@@ -310,7 +310,7 @@ public class StreamsBuilder {
      */
     public Topology build(@Nullable Properties settings) {
         Object chosen = settings == null ? null : settings.get(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG);
-        graph.complete(chosen == null ? Set.of() : StreamsConfig.verifyTopologyOptimizationConfigs((String) chosen));
+        topology.optimize(chosen == null ? Set.of() : StreamsConfig.verifyTopologyOptimizationConfigs((String) chosen));
         if (topology.requiresExplicitNames()) {
             GeneratedNames.expectNone(graph.builder().graph());
         }

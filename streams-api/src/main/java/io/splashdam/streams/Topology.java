@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.settings.SettingRules;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -18,9 +19,11 @@ import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.StoreBuilder;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
@@ -45,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopology {
     private final Graph graph;
+    private final Set<String> optimizations = new HashSet<>();
     private final @Nullable TopologyConfig config;
 
     /**
@@ -78,6 +82,11 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
         return graph;
     }
 
+    void optimize(Set<String> chosen) {
+        optimizations.addAll(chosen);
+        graph.complete(chosen);
+    }
+
     boolean requiresExplicitNames() {
         return config != null && config.ensureExplicitInternalResourceNaming;
     }
@@ -92,7 +101,11 @@ public class Topology extends io.splashdam.streams.engine.topology.ProcessorTopo
             // No stream thread is started, so the setting has no effect. Applications often set it to 0.
             all.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, 1);
         }
-        return new StreamsConfig(all);
+        StreamsConfig parsed = new StreamsConfig(all);
+        if (topology instanceof Topology built) {
+            SettingRules.warnOfUnusedByBuilder(parsed, built.optimizations, built.config);
+        }
+        return parsed;
     }
 
     /** Adds a source that reads topics. */

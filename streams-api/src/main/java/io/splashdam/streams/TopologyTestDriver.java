@@ -142,7 +142,9 @@ public class TopologyTestDriver implements Closeable {
         Map<String, Object> all = StreamsConfig.flattened(settings);
         all.putIfAbsent(StreamsConfig.APPLICATION_ID_CONFIG, APPLICATION);
         all.putIfAbsent(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, "none:1");
-        return new AppSettings(Topology.settingsFor(topology, all));
+        AppSettings parsed = new AppSettings(Topology.settingsFor(topology, all));
+        parsed.logWarnings(null, false);
+        return parsed;
     }
 
     private TopologyTestDriver(ProcessorTopology topology, AppSettings settings, long initialMs) {

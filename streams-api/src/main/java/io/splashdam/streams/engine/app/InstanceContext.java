@@ -48,11 +48,13 @@ public record InstanceContext(
         KafkaClients clients = new KafkaClients(supplier != null ? supplier : settings.clientSupplier(), ids);
         LogClient cluster =
                 KafkaCluster.at(settings.bootstrapServers(), Map.of(), clients).withSettings(settings.given());
+        settings.logWarnings(cluster, supplier == null);
         return new InstanceContext(settings, cluster, clients, ids, metrics(settings, ids, true), clock, true);
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
     public static InstanceContext on(LogClient logClient, AppSettings settings) {
+        settings.logWarnings(logClient, false);
         ClientIds ids = ids(settings, settings.applicationId());
         boolean hasMetrics = settings.given().containsKey("metrics.recording.level")
                 || settings.given().containsKey("metric.reporters");

@@ -77,7 +77,6 @@ public final class Lifecycle {
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);
-        context.settings().logWarnings();
     }
 
     public synchronized void setStateListener(KafkaStreams.@Nullable StateListener listener) {

@@ -18,6 +18,7 @@ import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ final class TaskDatabases {
     private final AppSettings config;
     private final StateDirectory directory;
     private final LogClient logClient;
+    private final AtomicBoolean hasWarnedOfMemory = new AtomicBoolean();
 
     TaskDatabases(ProcessorTopology topology, AppSettings config, StateDirectory directory, LogClient logClient) {
         this.topology = topology;
@@ -43,7 +45,7 @@ final class TaskDatabases {
     }
 
     StateBackend open(TaskId task, List<StoreSpec> specs) {
-        RocksMemory memory = RocksMemory.shared(config.number("state.memory"));
+        RocksMemory memory = memory();
         List<StoreFormat> formats = specs.stream().map(this::storeFormat).toList();
         try {
             return RocksBackend.open(directory.task(task), specs, formats, memory, ConfigSetters.of(config.given()));
@@ -60,6 +62,22 @@ final class TaskDatabases {
                     consequences(task, specs));
             return RocksBackend.open(directory.task(task), specs, formats, memory, ConfigSetters.of(config.given()));
         }
+    }
+
+    private RocksMemory memory() {
+        long wantedBytes = config.number("state.memory");
+        RocksMemory memory = RocksMemory.shared(wantedBytes);
+        if (memory.sizeBytes() != wantedBytes
+                && config.given().containsKey("state.memory")
+                && !hasWarnedOfMemory.getAndSet(true)) {
+            log.warn(
+                    "{}: state.memory={}: no effect, because the stores of this process already share {} bytes; give"
+                            + " all its applications the same value",
+                    config.applicationId(),
+                    wantedBytes,
+                    memory.sizeBytes());
+        }
+        return memory;
     }
 
     private StoreFormat storeFormat(StoreSpec store) {

@@ -41,7 +41,7 @@ record ClientSettings(
             List.of("main.consumer.", "restore.consumer.", "global.consumer.", "consumer.", "producer.", "admin.");
 
     /** Kafka Streams replaces these by the unprefixed setting. */
-    private static final Set<String> IGNORED = Set.of("consumer.bootstrap.servers", "producer.bootstrap.servers");
+    static final Set<String> IGNORED = Set.of("consumer.bootstrap.servers", "producer.bootstrap.servers");
 
     private static final int DEFAULT_MAX_REQUEST_BYTES = 1_048_576;
     private static final String REPLICATION = "replication.factor";

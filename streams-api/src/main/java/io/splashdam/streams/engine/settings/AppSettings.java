@@ -19,11 +19,14 @@ import io.splashdam.streams.state.BuiltInDslStoreSuppliers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
@@ -48,7 +51,7 @@ public final class AppSettings {
     private final StreamsConfig config;
     private final Map<String, Object> given;
     private final Map<String, Object> values;
-    private final List<String> misspelled;
+    private final Map<String, String> misspelled;
     private final PlugIns plugIns;
     private final OffsetReset offsetReset;
     private final ExceptionHandlers handlers;
@@ -66,7 +69,7 @@ public final class AppSettings {
         misspelled = SettingDefinitions.misspelled(given.keySet());
         // Kafka Streams accepts every name.
         if (!misspelled.isEmpty() && !Profile.isKafkaStreams()) {
-            throw new ConfigException(String.join(" ", misspelled));
+            throw new ConfigException(String.join(" ", misspelled.values()));
         }
         StoreSettings.check(given);
         values = new HashMap<>(config.values());
@@ -79,10 +82,22 @@ public final class AppSettings {
         timestampExtractor = plugIns.timestampExtractor();
     }
 
-    /** Logs the settings that are accepted although they have no effect. */
-    public void logWarnings() {
-        misspelled.forEach(log::warn);
-        SettingDefinitions.withoutEffect(given.keySet()).forEach(name -> log.warn("{} has no effect here", name));
+    /**
+     * Logs the settings that are accepted although they have no effect.
+     *
+     * @param logClient null in the test driver
+     * @param usesClientSupplier true if {@link #clientSupplier} creates the clients
+     */
+    public void logWarnings(@Nullable LogClient logClient, boolean usesClientSupplier) {
+        warnings(logClient, usesClientSupplier).forEach(warning -> log.warn("{}: {}", applicationId(), warning));
+    }
+
+    List<String> warnings(@Nullable LogClient logClient, boolean usesClientSupplier) {
+        Set<String> others = new HashSet<>(given.keySet());
+        others.removeAll(misspelled.keySet());
+        List<String> all = new ArrayList<>(misspelled.values());
+        all.addAll(new UnusedSettings(this, logClient, usesClientSupplier).warnings(others));
+        return all;
     }
 
     /** Kafka Streams does not have the setting {@code exchange}, so that its applications may use the name. */

@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the settings whose validity depends on their syntax or on other settings. The rules are Kafka Streams'. */
 public final class SettingRules {
+    private static final Logger log = LoggerFactory.getLogger(SettingRules.class);
     private static final Set<String> OPTIMIZATIONS = Set.of(
             StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS,
             StreamsConfig.MERGE_REPARTITION_TOPICS,
@@ -33,6 +37,25 @@ public final class SettingRules {
         }
         if (config.getBoolean(StreamsConfig.ENABLE_METRICS_PUSH_CONFIG)) {
             checkMetricsPush(config.originals());
+        }
+    }
+
+    /**
+     * Logs the settings that only take effect while a topology is built, if it was built without them.
+     *
+     * @param optimizations those that the builder has applied
+     * @param ofBuilder the settings of the builder, if it had any
+     */
+    public static void warnOfUnusedByBuilder(
+            StreamsConfig config, Set<String> optimizations, @Nullable AbstractConfig ofBuilder) {
+        String key = StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG;
+        if (config.originals().containsKey(key) && !optimizations(config.getString(key)).equals(optimizations)) {
+            log.warn("{}: {}: no effect, unless it is passed to StreamsBuilder.build", config.applicationId(), key);
+        }
+        key = StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG;
+        if (config.originals().containsKey(key)
+                && (ofBuilder == null || !ofBuilder.getClass(key).equals(config.getClass(key)))) {
+            log.warn("{}: {}: no effect, unless the builder gets it in a TopologyConfig", config.applicationId(), key);
         }
     }
 

@@ -1,0 +1,38 @@
+package io.splashdam.streams.engine.settings;
+
+import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
+
+import io.splashdam.state.rocksdb.RocksMemory;
+import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.common.config.ConfigDef.ValidString;
+
+/** Defines the settings that Kafka Streams does not have. */
+final class OwnSettings extends SettingTable {
+    OwnSettings() {
+        in(Scope.APPLICATION);
+        define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
+                .means("The time between commits when all input has been read. With -1 it is a given"
+                        + " `commit.interval.ms`, or else 0 if the application is embedded and runs exactly once.");
+        define("commit.max.bytes", Type.LONG, 4L << 20, atLeast(1))
+                .means("A commit begins early when its outputs have this size.");
+        define("create.missing.topics", Type.BOOLEAN, false)
+                .means("Creates the topics that the topology names, with the brokers' `num.partitions`. Those from"
+                        + " which stores are restored are compacted.");
+        define("exchange", Type.STRING, null, ValidString.in(null, "local", "topic"))
+                .means("How records are repartitioned. `local` (the default if embedded) does it in memory, and"
+                        + " allows one active instance. `topic` (the default on a cluster) uses repartition topics, and"
+                        + " lets any number of instances share the tasks. It cannot be changed later.");
+        define("state.flush.interval.ms", Type.LONG, 30_000L, atLeast(1))
+                .means("How often stores are written to disk. After a crash, only later changes are replayed.");
+        define("state.memory", Type.LONG, RocksMemory.DEFAULT_BYTES, atLeast(1 << 20))
+                .means("The memory of RocksDB for all stores of the process. The first application that opens a"
+                        + " store determines it.");
+        define("state.server.login.required", Type.BOOLEAN, true)
+                .means("If false, queries over HTTP need no login although the broker has users.");
+
+        in(Scope.CLIENTS);
+        define("cluster.timeout.ms", Type.LONG, null)
+                .means("How long the application waits for brokers that do not respond. Without it, an application"
+                        + " with `bootstrap.servers` waits without a limit, and others wait 60 s.");
+    }
+}
