@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Loads the class that {@code --app} names, and adapts it to {@link Application}. */
+/** Loads the class that {@code --app} or {@code app.NAME.class} names, and adapts it to {@link Application}. */
 final class ApplicationClass {
     private ApplicationClass() {}
 
@@ -25,8 +25,7 @@ final class ApplicationClass {
      *
      * @throws CommandFailure if the class does not exist or is not an application
      */
-    static Application load(String name, List<Path> classpath) {
-        ClassLoader loader = use(classpath);
+    static Application load(String name, ClassLoader loader, List<Path> classpath) {
         Class<?> found;
         try {
             found = Class.forName(name, true, loader);
@@ -34,7 +33,7 @@ final class ApplicationClass {
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     "there is no class " + name + " in " + classpath
-                            + "; --app requires the full name including the package",
+                            + "; give the full name including the package, and the jar with --classpath",
                     "");
         } catch (LinkageError e) {
             throw new CommandFailure(

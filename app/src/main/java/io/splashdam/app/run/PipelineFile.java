@@ -9,22 +9,46 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A properties file that describes a pipeline.
- *
- * <pre>
- *   application.id, state.dir, …                         settings of the application
- *   app, classpath, embedded, bootstrap, listen, http    the same as the flags
- *   source.NAME.type, source.NAME.…                      a source connector
- *   sink.NAME.type, sink.NAME.…                          a sink connector
- * </pre>
- */
+/** Reads the keys of a pipeline from its file and from the command line. {@link PipelineSettings} interprets them. */
 final class PipelineFile {
     private PipelineFile() {}
+
+    /** Returns the keys of the arguments of {@link PipelineDefinition#read}. Later arguments take precedence. */
+    static Map<String, String> keys(
+            @Nullable Path clientFile, @Nullable Path file, List<String> settings, Map<String, String> options) {
+        Map<String, String> keys = new TreeMap<>(clientFile == null ? Map.of() : readClient(clientFile));
+        override(keys, file == null ? Map.of() : read(file));
+        Map<String, String> set = new TreeMap<>();
+        for (String setting : settings) {
+            int equals = setting.indexOf('=');
+            if (equals < 1) {
+                throw PipelineSettings.usage("--set " + setting + ": expected key=value");
+            }
+            set.put(setting.substring(0, equals), setting.substring(equals + 1));
+        }
+        override(keys, set);
+        override(keys, options);
+        return keys;
+    }
+
+    private static void override(Map<String, String> keys, Map<String, String> later) {
+        Map<String, String> renamed = new TreeMap<>(later);
+        String servers = renamed.remove("bootstrap.servers");
+        if (servers != null && !renamed.computeIfAbsent("bootstrap", any -> servers).equals(servers)) {
+            throw PipelineSettings.usage("bootstrap.servers=" + servers + " contradicts bootstrap; keep one of them");
+        }
+        if (renamed.containsKey("embedded") || renamed.containsKey("bootstrap")) {
+            keys.remove("embedded");
+            keys.remove("bootstrap");
+        }
+        keys.putAll(renamed);
+    }
 
     /**
      * Reads a file. If it does not contain {@code application.id}, the id is the name of the file.
@@ -39,7 +63,7 @@ final class PipelineFile {
     }
 
     /** Reads the address and the security settings in the file of a Kafka client. */
-    static Map<String, String> readClient(Path file) {
+    private static Map<String, String> readClient(Path file) {
         Map<String, String> read = load(file);
         String bootstrap = read.get("bootstrap.servers");
         read.keySet().removeIf(key -> !key.matches("(security|sasl|ssl)\\..*"));
@@ -65,9 +89,5 @@ final class PipelineFile {
                 .stringPropertyNames()
                 .forEach(key -> read.put(key, properties.getProperty(key).trim()));
         return read;
-    }
-
-    static boolean isConnectors(String key) {
-        return key.startsWith("source.") || key.startsWith("sink.");
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.app.run;
 
 import io.splashdam.shell.Terminal;
+import java.io.File;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command line of {@code splashdam run}. {@link RunOptions} validates it, {@link Runner} executes it. */
+/** The command line of {@code splashdam run}. {@link PipelineDefinition} interprets it, {@link Runner} executes it. */
 @Command(
         name = "run",
         sortOptions = false,
@@ -24,12 +25,14 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "Run a topology of yours until SIGTERM, then commit and exit.",
-            "With FILE, also run the connectors that read and write its records, and print their progress.",
+            "With FILE, run a whole pipeline: applications, the topics between them, and connectors.",
             ""
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam run flights.properties --embedded data --exit-at-end",
+            "  splashdam run flights.properties --embedded data --set broker.num.partitions=4",
+            "  splashdam run flights.properties --print svg > flights.svg",
             "  splashdam run --app org.example.Pages --classpath pages.jar --embedded data --listen 9092 --http 7070",
             "  splashdam run --app org.example.Pages --classpath pages.jar --bootstrap 127.0.0.1:9092",
             "  splashdam run --app org.example.Pages --classpath pages.jar --print svg > pages.svg",
@@ -42,10 +45,10 @@ public final class RunCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "A properties file with application.id and other settings. The keys app, classpath, embedded,"
-                    + " bootstrap, listen and http have the same meaning as the options."
-                    + " source.NAME.type=file|directory|jdbc|topic and sink.NAME.type=file|jdbc|http define"
-                    + " connectors; connectors/README.md describes their settings.")
+            description = "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen and"
+                    + " http have the same meaning as the options. app.NAME.class defines one of several applications,"
+                    + " topic.NAME.partitions a topic, and source.NAME.type=file|directory|jdbc|topic and"
+                    + " sink.NAME.type=file|jdbc|http connectors. docs/pipelines.md describes all keys.")
     @Nullable
     Path file;
 
@@ -114,7 +117,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--print",
             paramLabel = "FORMAT",
-            description = "Print the topology as text, mermaid or svg, and exit. No broker is needed.")
+            description = "Print the pipeline as text, mermaid or svg, and exit. No broker is needed.")
     @Nullable
     String print;
 
@@ -126,7 +129,8 @@ public final class RunCommand implements Callable<Integer> {
                             + " (default: DIR/streams with --embedded, otherwise ./splashdam-streams) or"
                             + " processing.guarantee. With --bootstrap also a setting of Kafka's clients: security.*,"
                             + " sasl.*, ssl.*, consumer.*, producer.*, admin.*, cluster.timeout.ms, replication.factor."
-                            + " Repeatable.")
+                            + " Also any other key of FILE, such as topic.NAME.partitions, or broker.KEY for a"
+                            + " setting of the embedded broker. Repeatable.")
     List<String> settings = new ArrayList<>();
 
     /** Creates the command. */
@@ -136,13 +140,35 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Map<String, String> settingsOfFile = new LinkedHashMap<>();
-        if (clientFile != null) {
-            settingsOfFile.putAll(PipelineFile.readClient(clientFile));
+        if (app != null && classpath.isEmpty() && file == null) {
+            throw PipelineSettings.usage(PipelineSettings.NO_APPLICATION);
         }
-        if (file != null) {
-            settingsOfFile.putAll(PipelineFile.read(file));
+        if (print != null && !PipelinePicture.FORMATS.contains(print)) {
+            throw PipelineSettings.usage("--print " + print + ": expected one of " + PipelinePicture.FORMATS);
         }
-        return new Runner(out).run(RunOptions.of(this, settingsOfFile));
+        if (isKeepingWindows && !isEnding) {
+            throw PipelineSettings.usage("--keep-windows requires --exit-at-end");
+        }
+        PipelineDefinition definition = PipelineDefinition.of(settings());
+        if (print != null) {
+            out.print(PipelinePicture.of(definition.parts(), print));
+            out.flush();
+            return 0;
+        }
+        return new Runner(out, definition, isEnding, !isKeepingWindows).run();
+    }
+
+    PipelineSettings settings() {
+        Map<String, String> options = new LinkedHashMap<>();
+        // A null value adds no entry.
+        options.computeIfAbsent("app", key -> app);
+        options.computeIfAbsent("embedded", key -> embedded);
+        options.computeIfAbsent("bootstrap", key -> bootstrap);
+        options.computeIfAbsent("listen", key -> listen);
+        options.computeIfAbsent("http", key -> http);
+        if (!classpath.isEmpty()) {
+            options.put("classpath", String.join(File.pathSeparator, classpath));
+        }
+        return PipelineSettings.of(PipelineFile.keys(clientFile, file, settings, options), print == null);
     }
 }

@@ -1,216 +1,216 @@
 package io.splashdam.app.run;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.local.LocalException;
+import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.connect.pipeline.PipelineEnd;
+import io.splashdam.connect.pipeline.PipelineParts;
+import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.streams.Application;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.KafkaStreams.State;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.runtime.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.LogClient;
 import io.splashdam.streams.engine.runtime.StartFailure;
-import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.http.StateServer;
-import io.splashdam.streams.kstream.ConnectorRef;
-import io.splashdam.streams.picture.TopologyPicture;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs an application and its connectors until they end, fail, or get SIGTERM. */
+/** Runs a pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread, except for {@link #stop}. */
 final class Runner {
-    /** Practically unlimited, because a restore can take long. The log shows its progress. */
-    private static final Duration START_TIMEOUT = Duration.ofDays(365);
-
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Logger log = LoggerFactory.getLogger(Runner.class);
+    private static final long START_CHECK_MS = 5;
+    private static final long END_CHECK_MS = 20;
+    private static final long CHECK_MS = 200;
     private static final long STOP_TIMEOUT_S = 35;
 
     private final PrintStream out;
+    private final PipelineDefinition definition;
+    private final boolean isEnding;
+    private final boolean closesWindows;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch stopRequested = new CountDownLatch(1);
-    private volatile @Nullable KafkaStreams running;
+    private volatile @Nullable ConnectorStatus failedConnector;
     private volatile boolean isClean;
 
-    Runner(PrintStream out) {
+    /**
+     * @param isEnding true if the run ends when all existing data has been read, processed and written
+     * @param closesWindows true if the last windows are closed in that case
+     */
+    Runner(PrintStream out, PipelineDefinition definition, boolean isEnding, boolean closesWindows) {
         this.out = out;
+        this.definition = definition;
+        this.isEnding = isEnding;
+        this.closesWindows = closesWindows;
     }
 
-    /** Runs the application until it ends, and returns the exit code. */
-    int run(RunOptions options) {
-        String app = options.app();
-        if (app == null) {
-            ApplicationClass.use(options.classpath());
-        }
-        @Nullable Application application = app == null ? null : ApplicationClass.load(app, options.classpath());
-        Thread stop = new Thread(this::stop, "stop");
-        Runtime.getRuntime().addShutdownHook(stop);
+    /** Runs the pipeline until it ends, and returns the exit code. */
+    int run() {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         try {
-            StreamsConfig parsed = new StreamsConfig(options.settings());
-            StreamsConfig config = application == null ? parsed : application.configure(parsed);
-            // Invalid settings are reported before anything is opened, also without a topology.
-            var unused = new AppSettings(config);
-            String format = options.print();
-            if (format != null && application != null) {
-                print(application.topology(config), format);
-                return 0;
+            PipelineParts parts = isEnding ? definition.parts().once() : definition.parts();
+            warnOfUnusedSettings();
+            Path data = definition.embedded();
+            if (data == null) {
+                String bootstrap = String.valueOf(definition.bootstrap());
+                run(parts, KafkaCluster.at(bootstrap, Map.of()), "kafka=" + bootstrap);
+            } else {
+                runEmbedded(parts, data);
             }
-            Path data = options.embedded();
-            int code = data == null
-                    ? run(
-                            application,
-                            config,
-                            KafkaCluster.at(bootstrap(options), options.clientSettings()),
-                            "kafka=" + bootstrap(options),
-                            options)
-                    : embedded(application, config, data, options);
-            isClean = code == 0;
-            return code;
+            isClean = true;
+            return 0;
         } catch (IllegalArgumentException | ConfigException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
-        } catch (TopologyException e) {
-            throw new CommandFailure(ExitCode.FAILED, "the topology of " + options.app() + ": " + e.getMessage(), "");
+        } catch (io.splashdam.broker.config.ConfigException e) {
+            throw new CommandFailure(ExitCode.USAGE, "the embedded broker: " + e.getMessage(), "");
+        } catch (StartFailure | LogAccessFailure | TopologyException | LocalException e) {
+            throw new CommandFailure(codeOf(e), String.valueOf(e.getMessage()), "");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
         } finally {
             out.flush();
             stopped.countDown();
         }
     }
 
-    private void print(ProcessorTopology topology, String format) {
-        out.print(
-                switch (format) {
-                    case "svg" -> TopologyPicture.of(topology).toSvg();
-                    case "mermaid" -> TopologyPicture.of(topology).toMermaid();
-                    default -> topology.describe().toString();
-                });
-        out.flush();
+    private void warnOfUnusedSettings() {
+        if (definition.embedded() == null) {
+            definition.brokerSettings().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
+        }
+        if (definition.parts().applications().isEmpty()) {
+            definition.settings().shared().keySet().stream()
+                    .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
+                    .filter(key -> !definition.clientSettings().containsKey(key))
+                    .forEach(key -> log.warn(
+                            "{} has no effect without an application; the settings of a connector begin with"
+                                    + " source.NAME. or sink.NAME.",
+                            key));
+        }
     }
 
-    private static String bootstrap(RunOptions options) {
-        return String.valueOf(options.bootstrap());
-    }
-
-    private int embedded(@Nullable Application application, StreamsConfig config, Path data, RunOptions options) {
-        try (Splashdam splashdam = Splashdam.open(data)) {
-            Integer port = options.listen();
+    private void runEmbedded(PipelineParts parts, Path data) throws InterruptedException {
+        try (Splashdam splashdam = Splashdam.open(data, definition.brokerSettings())) {
+            splashdam.broker().config().warnings().forEach(log::warn);
+            Integer port = definition.settings().listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
-            return run(application, config, Embedded.on(splashdam), where, options);
+            run(parts, Embedded.on(splashdam), where);
         } catch (UncheckedIOException e) {
             throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
         }
     }
 
-    private int run(
-            @Nullable Application application,
-            StreamsConfig config,
-            LogClient logClient,
-            String where,
-            RunOptions options) {
+    private void run(PipelineParts parts, LogClient logClient, String where) throws InterruptedException {
         long beginNs = System.nanoTime();
-        String id = config.applicationId();
-        @Nullable ProcessorTopology topology = application == null ? null : application.topology(config);
-        List<ConnectorRef> connectorRefs = topology == null ? List.of() : topology.connectors();
-        ActiveConnectors activeConnectors = ActiveConnectors.start(
-                id, logClient, connectorRefs, options.connectors(), options.isEnding(), this::end);
-        RunMonitor runMonitor =
-                new RunMonitor(out, activeConnectors, options.isEnding(), !options.isKeepingWindows(), beginNs);
-        try {
-            if (topology == null) {
-                printStarted(id, where, beginNs);
-                runMonitor.follow(null, stopRequested);
-            } else {
-                run(topology.withoutConnectors(), config, logClient, where, options.http(), beginNs, runMonitor);
+        ConnectorProgress progress = new ConnectorProgress(beginNs);
+        Pipeline pipeline = new Pipeline(parts, logClient, definition.clientSettings());
+        pipeline.connectors().onFailure(this::onFailure);
+        String http = definition.settings().http();
+        try (pipeline;
+                @Nullable StateServer server =
+                        http == null || pipeline.apps().isEmpty() ? null : StateServer.start(pipeline.app(), http)) {
+            pipeline.startHeld();
+            if (awaitOpen(pipeline)) {
+                pipeline.release();
+                print("running application.id=" + parts.id() + " " + where + (server == null ? "" : " http=" + server)
+                        + " ms=" + (System.nanoTime() - beginNs) / 1_000_000);
+                follow(pipeline, progress);
             }
-            activeConnectors.throwFailure();
-            runMonitor.printSummary();
-            return 0;
-        } catch (StartFailure | LogAccessFailure e) {
-            throw new CommandFailure(codeOf(e), String.valueOf(e.getMessage()), "");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
-        } finally {
-            activeConnectors.close();
-            // The components that closed after the application may have opened the connections again.
-            logClient.close();
+        }
+        throwFailure(pipeline);
+        print(progress.summary(pipeline.status(), System.nanoTime()));
+    }
+
+    /** Waits without a limit, because a restore can take long. The log shows its progress. */
+    private boolean awaitOpen(Pipeline pipeline) throws InterruptedException {
+        while (keepsRunning(pipeline, START_CHECK_MS)) {
+            if (pipeline.isOpen()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void follow(Pipeline pipeline, ConnectorProgress progress) throws InterruptedException {
+        try (@Nullable PipelineEnd end = isEnding ? pipeline.end(closesWindows) : null) {
+            while (keepsRunning(pipeline, end == null ? CHECK_MS : END_CHECK_MS) && (end == null || !end.advance())) {
+                print(progress.line(pipeline.status(), System.nanoTime()));
+            }
         }
     }
 
-    private void run(
-            ProcessorTopology topology,
-            StreamsConfig config,
-            LogClient logClient,
-            String where,
-            @Nullable String http,
-            long beginNs,
-            RunMonitor runMonitor)
-            throws InterruptedException {
-        KafkaStreams app = new KafkaStreams(topology, config, logClient);
-        boolean isClosed;
-        try (@Nullable StateServer server = http == null ? null : StateServer.start(app, http)) {
-            running = app;
-            app.start();
-            if (stopRequested.getCount() > 0 && app.await(State.RUNNING, START_TIMEOUT)) {
-                printStarted(config.applicationId(), server == null ? where : where + " http=" + server, beginNs);
-                runMonitor.follow(app, stopRequested);
+    private boolean keepsRunning(Pipeline pipeline, long waitMs) throws InterruptedException {
+        return !stopRequested.await(waitMs, TimeUnit.MILLISECONDS) && !pipeline.hasStopped();
+    }
+
+    /** Called on the thread of the connector. The first failure is kept, because it may cause the others. */
+    private synchronized void onFailure(ConnectorStatus status) {
+        if (failedConnector == null) {
+            failedConnector = status;
+        }
+        stopRequested.countDown();
+    }
+
+    private void throwFailure(Pipeline pipeline) {
+        List<KafkaStreams> apps = pipeline.apps();
+        for (int i = 0; i < apps.size(); i++) {
+            Throwable failure = apps.get(i).failure();
+            if (failure != null) {
+                String name = apps.size() == 1 ? "" : definition.parts().applications().get(i) + ": ";
+                throw new CommandFailure(codeOf(failure), name + failure.getMessage(), "");
             }
-        } finally {
-            isClosed = app.close(CLOSE_TIMEOUT);
         }
-        Throwable failure = app.failure();
-        if (failure != null) {
-            throw new CommandFailure(codeOf(failure), String.valueOf(failure.getMessage()), "");
+        ConnectorStatus failed = failedConnector;
+        if (failed != null) {
+            throw new CommandFailure(ExitCode.FAILED, failed.name() + ": " + failed.error(), "");
         }
-        if (!isClosed) {
+        if (!apps.stream().allMatch(app -> app.state().hasCompletedShutdown())) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the application has not stopped within " + CLOSE_TIMEOUT.toSeconds()
-                            + " s; the next run continues from its last commit",
+                    "the application has not stopped within 30 s; the next run continues from its last commit",
                     "");
         }
     }
 
-    private void printStarted(String id, String where, long beginNs) {
-        out.println("running application.id=" + id + " " + where + " ms=" + (System.nanoTime() - beginNs) / 1_000_000);
-        out.flush();
-    }
-
-    /** Stops the application and the connectors. Thread-safe. */
-    private void end() {
-        stopRequested.countDown();
-        KafkaStreams app = running;
-        if (app != null) {
-            app.close(CLOSE_TIMEOUT);
+    private void print(@Nullable String line) {
+        if (line != null) {
+            out.println(line);
+            out.flush();
         }
     }
 
     private static ExitCode codeOf(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        if (failure instanceof LogAccessFailure && message.contains("has not answered")) {
+        if (failure instanceof StartFailure start) {
+            return switch (start.kind()) {
+                case MISSING_SOURCE_TOPIC -> ExitCode.NOT_FOUND;
+                case LOCKED_STATE_DIRECTORY -> ExitCode.CONFLICT;
+                default -> ExitCode.FAILED;
+            };
+        }
+        if (LogAccessFailure.isTimeout(failure)) {
             return ExitCode.UNREACHABLE;
         }
-        if (failure instanceof StartFailure && message.contains("does not exist")) {
-            return ExitCode.NOT_FOUND;
-        }
-        return message.startsWith("Another instance") ? ExitCode.CONFLICT : ExitCode.FAILED;
+        return LogAccessFailure.isConflict(failure) ? ExitCode.CONFLICT : ExitCode.FAILED;
     }
 
     /**
-     * The shutdown hook, which runs on SIGTERM and SIGINT and at a regular exit. Commits, waits until all resources are
-     * released, and only then lets the process exit.
+     * The shutdown hook, which runs on SIGTERM and SIGINT and at a regular exit. Waits until the main thread has
+     * committed and released all resources, and only then lets the process exit.
      */
     private void stop() {
-        end();
+        stopRequested.countDown();
         try {
             if (stopped.await(STOP_TIMEOUT_S, TimeUnit.SECONDS) && isClean) {
                 // The exit code would otherwise be that of the signal, 143.

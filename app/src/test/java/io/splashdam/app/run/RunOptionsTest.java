@@ -7,10 +7,13 @@ import io.splashdam.app.CommandRun;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -18,8 +21,7 @@ import picocli.CommandLine;
 class RunOptionsTest {
     @Test
     void settingsOfTheApplicationAndOfTheClientsAreToldApart() {
-        RunOptions options = parse(
-                Map.of(),
+        PipelineSettings options = parse(
                 "--app",
                 "org.example.Pages",
                 "--classpath",
@@ -32,7 +34,7 @@ class RunOptionsTest {
                 "producer.linger.ms=5",
                 "--set=security.protocol=SSL");
         assertThat(options.classpath()).isEqualTo(List.of(Path.of("a.jar"), Path.of("b.jar")));
-        assertThat(options.settings())
+        assertThat(options.shared())
                 .containsOnlyKeys("state.dir", "application.id", "producer.linger.ms", "security.protocol")
                 .containsEntry("state.dir", "s")
                 .containsEntry("application.id", "Pages");
@@ -40,19 +42,19 @@ class RunOptionsTest {
     }
 
     @Test
-    void flagsStandAboveWhatAFileSays() {
-        Map<String, String> file = Map.of(
-                "application.id", "pages",
-                "bootstrap", "there:9092",
-                "commit.interval.ms", "7",
-                "source.in.type", "file",
-                "sink.out.topics", "t");
-        RunOptions options = parse(file, "--embedded", "d", "--set", "commit.interval.ms=9");
+    void flagsStandAboveWhatAFileSays(@TempDir Path temp) throws IOException {
+        String file = Files.writeString(temp.resolve("pages.properties"), """
+                bootstrap=there:9092
+                commit.interval.ms=7
+                source.in.type=file
+                sink.out.topics=t
+                """).toString();
+        PipelineSettings options = parse(file, "--embedded", "d", "--set", "commit.interval.ms=9");
         assertThat(options.app()).isNull();
         assertThat(options.bootstrap()).isNull();
         assertThat(options.embedded()).isEqualTo(Path.of("d"));
         assertThat(options.connectors()).isEqualTo(Map.of("source.in.type", "file", "sink.out.topics", "t"));
-        assertThat(options.settings())
+        assertThat(options.shared())
                 .isEqualTo(Map.of("application.id", "pages", "commit.interval.ms", "9", "state.dir", "d/streams"));
         assertThat(parse(file).bootstrap()).isEqualTo("there:9092");
     }
@@ -104,9 +106,9 @@ class RunOptionsTest {
         assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
-    private static RunOptions parse(Map<String, String> file, String... arguments) {
+    private static PipelineSettings parse(String... arguments) {
         RunCommand command = new RunCommand(Terminal.system());
         new CommandLine(command).parseArgs(arguments);
-        return RunOptions.of(command, file);
+        return command.settings();
     }
 }

@@ -9,14 +9,14 @@ import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a topology together with its connectors.
+ * Runs applications together with their connectors.
  *
  * <pre>{@code
  * builder.stream(Sources.of("lines", FileTail.of(Path.of("access.log"))), Consumed.with(Serdes.String(), Serdes.String()))
@@ -37,47 +37,107 @@ public final class Pipeline implements AutoCloseable {
     private static final long CHECK_MS = 5;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Topology topology;
-    private final StreamsConfig config;
+    private final PipelineParts parts;
     private final LogClient logClient;
-    private final KafkaStreams app;
+    private final List<KafkaStreams> apps;
     private final ConnectRunner connectors;
     private volatile Runnable leaveHost = () -> {};
 
     /**
-     * Creates a pipeline. {@link #start} starts it.
+     * Creates a pipeline with one application. {@link #start} starts it.
      *
      * @param logClient is closed with the pipeline
      */
     public Pipeline(Topology topology, StreamsConfig config, LogClient logClient) {
-        this.topology = topology;
-        this.config = config;
-        this.logClient = logClient;
-        this.app = new KafkaStreams(topology.withoutConnectors(), config, logClient);
-        this.connectors = new ConnectRunner(config.applicationId(), logClient);
+        this(
+                new PipelineParts(
+                        config.applicationId(),
+                        List.of(new PipelineApplication(config.applicationId(), config, topology)),
+                        PipelineConnectors.of(topology),
+                        List.of()),
+                logClient,
+                Map.of());
     }
 
     /**
-     * Creates the missing topics of the connectors, and starts the connectors and the topology.
+     * Creates a pipeline with any number of applications.
+     *
+     * @param logClient is closed with the pipeline
+     * @param clientSettings the settings of the Kafka clients of the connectors. The applications have their own
+     */
+    public Pipeline(PipelineParts parts, LogClient logClient, Map<String, String> clientSettings) {
+        this.parts = parts;
+        LogClient shared = logClient;
+        this.logClient = shared.withSettings(clientSettings);
+        this.apps = parts.applications().stream()
+                .map(each -> new KafkaStreams(each.topology().withoutConnectors(), each.config(), shared))
+                .toList();
+        this.connectors = new ConnectRunner(parts.id(), this.logClient);
+    }
+
+    /**
+     * Runs the checks of the topics and of all applications, without creating or starting anything.
+     *
+     * @return the topics that a start would create
+     * @throws RuntimeException as {@link KafkaStreams#start} does
+     */
+    public List<TopicDefinition> check() {
+        List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
+        Map<String, Integer> planned = new HashMap<>();
+        // Joined topics either all have a number of partitions, or all get the default of the brokers.
+        missing.forEach(topic -> planned.put(topic.name(), Math.max(1, topic.partitions())));
+        apps.forEach(app -> app.internals().check(planned));
+        return missing;
+    }
+
+    /**
+     * Runs all {@linkplain #check checks}, creates the missing topics, and starts the applications and the connectors.
      *
      * @throws RuntimeException as {@link KafkaStreams#start} does
      */
     public void start() {
-        PipelineConnectors.start(connectors, logClient, topology.connectors(), Map.of(), false);
-        app.start();
+        check().forEach(topic -> {
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), topic.settings());
+            log.info("Created topic {} with {} partitions", topic.name(), logClient.partitionCount(topic.name()));
+        });
+        apps.forEach(KafkaStreams::start);
+        parts.connectors().forEach(connector -> connector.start(connectors));
         HostBroker host = logClient.host();
         if (host != null) {
             leaveHost = host.beforeClose(this::close);
         }
-        log.info(
-                "Started pipeline {} with {} connectors",
-                config.applicationId(),
-                topology.connectors().size());
+        log.info("Started pipeline {} with {} connectors", parts.id(), parts.connectors().size());
     }
 
-    /** Returns the application that runs the topology. */
+    /**
+     * Starts like {@link #start}, but copies and processes no records until {@link #release} is called. This lets a
+     * program stop first if a store, file or table cannot be opened.
+     */
+    public void startHeld() {
+        apps.forEach(KafkaStreams::pause);
+        connectors.hold();
+        start();
+    }
+
+    /** Returns true if all stores have been restored, and all connectors have been opened or wait to be. */
+    public boolean isOpen() {
+        return connectors.isOpen() && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
+    }
+
+    /** Lets the records flow after {@link #startHeld}. */
+    public void release() {
+        apps.forEach(KafkaStreams::resume);
+        connectors.release();
+    }
+
+    /** Returns the first application. */
     public KafkaStreams app() {
-        return app;
+        return apps.get(0);
+    }
+
+    /** Returns the applications, in the order of their definitions. */
+    public List<KafkaStreams> apps() {
+        return apps;
     }
 
     /** Returns the runner of the connectors, which can pause and restart them. */
@@ -97,33 +157,43 @@ public final class Pipeline implements AutoCloseable {
      */
     public boolean awaitExhausted(Duration timeout) throws InterruptedException {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
-        return await(connectors::isExhausted, deadlineNs)
-                && app.awaitCaughtUp(Duration.ofNanos(deadlineNs - System.nanoTime()))
-                && await(connectors::isWritten, deadlineNs);
-    }
-
-    private boolean await(BooleanSupplier condition, long deadlineNs) throws InterruptedException {
-        boolean isMet = condition.getAsBoolean();
-        while (!isMet && !hasFailed() && System.nanoTime() < deadlineNs) {
-            Thread.sleep(CHECK_MS);
-            isMet = condition.getAsBoolean();
+        try (PipelineEnd end = end(false)) {
+            while (!end.advance()) {
+                if (hasStopped() || System.nanoTime() - deadlineNs > 0) {
+                    return false;
+                }
+                Thread.sleep(CHECK_MS);
+            }
+            return true;
         }
-        return isMet;
     }
 
-    private boolean hasFailed() {
-        return app.state().hasCompletedShutdown()
+    /**
+     * Returns the steps that bring a started pipeline to its end.
+     *
+     * @param closesWindows true if the last windows are closed, as by {@link KafkaStreams#endInput}
+     */
+    public PipelineEnd end(boolean closesWindows) {
+        return new PipelineEnd(parts, apps, connectors, logClient, closesWindows);
+    }
+
+    /** Returns true if a connector has failed, or an application has failed or has been closed. */
+    public boolean hasStopped() {
+        return apps.stream().anyMatch(app -> app.state().hasStartedOrFinishedShuttingDown())
                 || status().stream().anyMatch(each -> each.state() == ConnectorState.FAILED);
     }
 
-    /** Commits and stops the topology, for which it waits up to 30 seconds, and then stops the connectors. */
+    /** Commits and stops the applications, for which it waits up to 30 seconds, and then stops the connectors. */
     @Override
     public void close() {
         try {
-            app.close(CLOSE_TIMEOUT);
+            long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+            apps.forEach(app -> app.close(Duration.ZERO));
+            apps.forEach(app -> app.close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));
         } finally {
             connectors.close();
-            // Closes the log client again, because connectors may have used it after the application had closed it.
+            // A log client opens its connections again if it is used after its application has closed it.
+            apps.forEach(app -> app.internals().context().logClient().close());
             logClient.close();
             leaveHost.run();
         }

@@ -1,62 +1,42 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.connect.SinkConnector;
-import io.splashdam.connect.SourceConnector;
-import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
-/**
- * Starts the connectors of {@code splashdam run}. Checks all definitions and creates the missing topics before it
- * starts the first connector.
- */
+/** Reads the definitions of connectors from settings and from topologies. It opens nothing. */
 public final class PipelineConnectors {
-    /** A checked definition that is ready to start. */
-    private record ConfiguredConnector(ConnectSettings settings, List<String> topics, Consumer<ConnectRunner> start) {}
-
     private PipelineConnectors() {}
 
     /**
-     * Starts connectors on {@code runner}.
+     * Returns the connectors that settings define, the sources first.
      *
-     * @param connectorRefs the connectors of the topology
      * @param definitions the settings that begin with {@code source.} or {@code sink.}
-     * @param isOnce true if the sources stop when they have read all existing data
      * @throws IllegalArgumentException if a definition is invalid, with a message of one line
      */
-    public static void start(
-            ConnectRunner runner,
-            LogClient logClient,
-            List<ConnectorRef> connectorRefs,
-            Map<String, String> definitions,
-            boolean isOnce) {
-        List<ConfiguredConnector> all = new ArrayList<>();
-        byConnector(definitions).forEach((name, keys) -> all.add(read(name, keys, isOnce)));
-        for (ConnectorRef connectorRef : connectorRefs) {
-            if (!(connectorRef instanceof ConnectedTopic connected)) {
+    public static List<ConnectorDefinition> parse(Map<String, String> definitions) {
+        List<ConnectorDefinition> all = new ArrayList<>();
+        byConnector(definitions).forEach((prefix, keys) -> all.add(read(prefix, keys)));
+        return all;
+    }
+
+    /** Returns the connectors that a topology declares in code. */
+    public static List<ConnectorDefinition> of(ProcessorTopology topology) {
+        List<ConnectorDefinition> all = new ArrayList<>();
+        for (ConnectorRef connectorRef : topology.connectors()) {
+            if (!(connectorRef instanceof ConnectorDefinition defined)) {
                 throw new IllegalArgumentException(
                         "connector " + connectorRef.topic() + ": expected one of Sources.of or Sinks.of, but found a "
                                 + connectorRef.getClass().getName());
             }
-            ConnectedTopic wanted = isOnce ? connected.once() : connected;
-            all.add(new ConfiguredConnector(wanted.settings(), List.of(wanted.topic()), wanted::start));
+            all.add(defined);
         }
-        for (ConfiguredConnector each : all) {
-            for (String topic : each.topics()) {
-                logClient.createTopicIfAbsent(
-                        topic,
-                        each.settings().topicPartitions(),
-                        each.settings().topicConfig());
-            }
-        }
-        all.forEach(each -> each.start().accept(runner));
+        return all;
     }
 
     /**
@@ -80,7 +60,7 @@ public final class PipelineConnectors {
         return found;
     }
 
-    private static ConfiguredConnector read(String prefix, Map<String, String> given, boolean isOnce) {
+    private static ConnectorDefinition read(String prefix, Map<String, String> given) {
         Map<String, String> common = new LinkedHashMap<>(given);
         common.keySet().removeIf(key -> !ConnectSettings.isKey(key));
         Map<String, String> own = new LinkedHashMap<>(given);
@@ -89,33 +69,29 @@ public final class PipelineConnectors {
         String[] words = prefix.split("\\.", -1);
         try {
             ConnectSettings settings = ConnectSettings.parse(common);
-            ConfiguredConnector configuredConnector = words[0].equals("source")
-                    ? source(words[1], connectorProperties, settings, isOnce)
+            ConnectorDefinition connector = words[0].equals("source")
+                    ? source(words[1], connectorProperties, settings)
                     : sink(words[1], connectorProperties, settings);
             connectorProperties.checkAllRead();
-            return configuredConnector;
+            return connector;
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
             throw new IllegalArgumentException(message.startsWith(prefix) ? message : prefix + message, e);
         }
     }
 
-    private static ConfiguredConnector source(
-            String name, ConnectorProperties connectorProperties, ConnectSettings settings, boolean isOnce) {
+    private static ConnectorDefinition source(
+            String name, ConnectorProperties connectorProperties, ConnectSettings settings) {
         String topic = connectorProperties.required("topic");
-        SourceConnector read = SourceTypes.of(connectorProperties);
-        SourceConnector connector = isOnce ? read.once() : read;
-        return new ConfiguredConnector(
-                settings, List.of(topic), runner -> runner.source(name, topic, connector, settings));
+        return new ConnectorDefinition(name, List.of(topic), SourceTypes.of(connectorProperties), null, settings);
     }
 
-    private static ConfiguredConnector sink(
+    private static ConnectorDefinition sink(
             String name, ConnectorProperties connectorProperties, ConnectSettings settings) {
         List<String> topics = connectorProperties.list("topics");
         if (topics.isEmpty()) {
             throw new IllegalArgumentException("topics is missing");
         }
-        SinkConnector connector = SinkTypes.of(connectorProperties);
-        return new ConfiguredConnector(settings, topics, runner -> runner.sink(name, topics, connector, settings));
+        return new ConnectorDefinition(name, topics, null, SinkTypes.of(connectorProperties), settings);
     }
 }

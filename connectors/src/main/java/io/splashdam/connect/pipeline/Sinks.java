@@ -3,6 +3,7 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.kstream.ConnectorRef;
+import java.util.List;
 
 /**
  * Creates endpoints through which a topology writes to external systems: {@code stream.to(Sinks.of("prices",
@@ -23,6 +24,6 @@ public final class Sinks {
 
     /** Returns an endpoint with the given settings. */
     public static ConnectorRef of(String topic, SinkConnector connector, ConnectSettings settings) {
-        return new ConnectedTopic(topic, null, connector, settings);
+        return new ConnectorDefinition(topic, List.of(topic), null, connector, settings);
     }
 }

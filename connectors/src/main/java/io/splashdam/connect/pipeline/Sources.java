@@ -3,6 +3,7 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.kstream.ConnectorRef;
+import java.util.List;
 
 /**
  * Creates endpoints through which a topology reads from external systems: {@code builder.stream(Sources.of("lines",
@@ -23,6 +24,6 @@ public final class Sources {
 
     /** Returns an endpoint with the given settings. */
     public static ConnectorRef of(String topic, SourceConnector connector, ConnectSettings settings) {
-        return new ConnectedTopic(topic, connector, null, settings);
+        return new ConnectorDefinition(topic, List.of(topic), connector, null, settings);
     }
 }

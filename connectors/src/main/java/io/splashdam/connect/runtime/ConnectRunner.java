@@ -39,6 +39,7 @@ public final class ConnectRunner implements AutoCloseable {
     private final Map<String, ConnectorTask> tasks = new LinkedHashMap<>();
 
     private Consumer<ConnectorStatus> failureListener = status -> {};
+    private boolean isHeld;
 
     /**
      * Creates a runner without connectors.
@@ -104,7 +105,24 @@ public final class ConnectRunner implements AutoCloseable {
             throw new IllegalArgumentException(
                     "connector " + task.name + ": there is already a connector of this name; expected a unique name");
         }
+        task.setHeld(isHeld);
         task.start(failureListener);
+    }
+
+    /** Lets the connectors that are started later open their systems, but copy nothing until {@link #release}. */
+    public synchronized void hold() {
+        isHeld = true;
+    }
+
+    /** Returns true if each connector has been opened, stands by, or retries after a temporary failure. */
+    public synchronized boolean isOpen() {
+        return tasks.values().stream().allMatch(ConnectorTask::hasTriedToOpen);
+    }
+
+    /** Ends a {@link #hold}. */
+    public synchronized void release() {
+        isHeld = false;
+        tasks.values().forEach(task -> task.setHeld(false));
     }
 
     /**
@@ -148,11 +166,12 @@ public final class ConnectRunner implements AutoCloseable {
 
     /** Returns true when the sinks have written all records that their topics contain now. */
     public boolean isWritten() {
-        List<ConnectorTask> all;
-        synchronized (this) {
-            all = List.copyOf(tasks.values());
-        }
-        return all.stream().allMatch(each -> !(each instanceof SinkTask sink) || sink.isWritten());
+        return status().stream().allMatch(each -> isWritten(each.name()));
+    }
+
+    /** Returns true when a sink has written all records that its topics contain now, and for a source. */
+    public boolean isWritten(String name) {
+        return !(task(name) instanceof SinkTask sink) || sink.isWritten();
     }
 
     private synchronized ConnectorTask task(String name) {

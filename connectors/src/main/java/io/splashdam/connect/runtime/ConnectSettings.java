@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param pollIntervalMs {@code poll.interval.ms}: the delay before the next poll of a source that had no records
  * @param skipsBadRecords {@code errors.tolerance}: {@code none} stops the connector at the first bad record, {@code
  *     all} skips bad records
- * @param deadLetterTopic {@code errors.deadletterqueue.topic.name}: receives the bad records, with the reason and the
+ * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: receives the bad records, with the reason and the
  *     position in headers; null only logs them
  * @param retryTimeoutMs {@code errors.retry.timeout.ms}: how long temporary failures are retried; -1 for no limit
  * @param retryMaxDelayMs {@code errors.retry.delay.max.ms}: the maximum delay between two attempts
- * @param topicPartitions {@code topic.partitions}: the number of partitions of topics that the connector creates
+ * @param topicPartitions {@code topic.partitions}: the number of partitions of topics that the connector creates; -1
+ *     for the default
  * @param topicConfig {@code topic.config.NAME}: settings of the topics that the connector creates, by Kafka's names
  *     such as {@code max.message.bytes}
  */
@@ -36,6 +37,7 @@ public record ConnectSettings(
         long retryMaxDelayMs,
         int topicPartitions,
         Map<String, String> topicConfig) {
+    private static final String CONNECT_DEAD_LETTERS = "errors.deadletterqueue.topic.name";
     private static final String TOPIC_CONFIG = "topic.config.";
 
     /** The names of all settings except those that begin with {@code topic.config.}. */
@@ -44,7 +46,7 @@ public record ConnectSettings(
             "commit.max.bytes",
             "poll.interval.ms",
             "errors.tolerance",
-            "errors.deadletterqueue.topic.name",
+            "errors.dead.letter.queue.topic.name",
             "errors.retry.timeout.ms",
             "errors.retry.delay.max.ms",
             "topic.partitions");
@@ -56,10 +58,12 @@ public record ConnectSettings(
         atLeast("poll.interval.ms", 1, pollIntervalMs);
         atLeast("errors.retry.timeout.ms", -1, retryTimeoutMs);
         atLeast("errors.retry.delay.max.ms", 1, retryMaxDelayMs);
-        atLeast("topic.partitions", 1, topicPartitions);
+        if (topicPartitions != -1) {
+            atLeast("topic.partitions", 1, topicPartitions);
+        }
         topicConfig = Map.copyOf(topicConfig);
         if (deadLetterTopic != null && !skipsBadRecords) {
-            throw new IllegalArgumentException("errors.deadletterqueue.topic.name=" + deadLetterTopic
+            throw new IllegalArgumentException("errors.dead.letter.queue.topic.name=" + deadLetterTopic
                     + ": expected errors.tolerance=all too, otherwise the first bad record stops the connector");
         }
     }
@@ -68,6 +72,13 @@ public record ConnectSettings(
         if (found < least) {
             throw new IllegalArgumentException(key + "=" + found + ": expected at least " + least);
         }
+    }
+
+    /** Returns the settings of the dead letter topic. It is never compacted, because dead letters may have no key. */
+    public Map<String, String> deadLetterTopicConfig() {
+        Map<String, String> config = new LinkedHashMap<>(topicConfig);
+        config.remove("cleanup.policy");
+        return config;
     }
 
     /** Returns the default settings. */
@@ -82,15 +93,19 @@ public record ConnectSettings(
      */
     public static ConnectSettings parse(Map<String, String> settings) {
         Map<String, String> given = new LinkedHashMap<>(settings);
+        if (given.containsKey(CONNECT_DEAD_LETTERS)) {
+            throw new IllegalArgumentException(CONNECT_DEAD_LETTERS
+                    + " is the name in Kafka Connect; write errors.dead.letter.queue.topic.name, as for applications");
+        }
         ConnectSettings parsed = new ConnectSettings(
                 number(given, "commit.interval.ms", 100),
                 number(given, "commit.max.bytes", 1 << 20),
                 number(given, "poll.interval.ms", 100),
                 tolerance(given),
-                given.remove("errors.deadletterqueue.topic.name"),
+                given.remove("errors.dead.letter.queue.topic.name"),
                 number(given, "errors.retry.timeout.ms", 300_000),
                 number(given, "errors.retry.delay.max.ms", 10_000),
-                (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", 1)),
+                (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", -1)),
                 topicConfig(given));
         if (!given.isEmpty()) {
             throw new IllegalArgumentException(given.keySet().iterator().next()
@@ -102,7 +117,7 @@ public record ConnectSettings(
 
     /** Returns true if {@link #parse} knows this setting. */
     public static boolean isKey(String key) {
-        return KEYS.contains(key) || key.startsWith(TOPIC_CONFIG);
+        return KEYS.contains(key) || key.equals(CONNECT_DEAD_LETTERS) || key.startsWith(TOPIC_CONFIG);
     }
 
     private static Map<String, String> topicConfig(Map<String, String> given) {

@@ -52,6 +52,8 @@ abstract class ConnectorTask implements Runnable {
     private final Thread thread;
     private volatile TargetState targetState = TargetState.RUN;
     private volatile boolean isRestartRequested;
+    private volatile boolean isHeld;
+    private volatile boolean hasTriedToOpen;
     private volatile ConnectorState state = ConnectorState.STARTING;
     private volatile @Nullable String error;
     private Consumer<ConnectorStatus> onFailure = status -> {};
@@ -105,6 +107,17 @@ abstract class ConnectorTask implements Runnable {
     final void start(Consumer<ConnectorStatus> onFailure) {
         this.onFailure = onFailure;
         thread.start();
+    }
+
+    /** A connector that is held is opened, but copies nothing. */
+    final void setHeld(boolean isOn) {
+        isHeld = isOn;
+        LockSupport.unpark(thread);
+    }
+
+    /** Returns true if the connector has been opened, stands by, or retries after a temporary failure. */
+    final boolean hasTriedToOpen() {
+        return hasTriedToOpen;
     }
 
     final void pause() {
@@ -199,9 +212,14 @@ abstract class ConnectorTask implements Runnable {
                 isOpen = true;
                 open();
                 state = ConnectorState.RUNNING;
+                hasTriedToOpen = true;
             }
-            if (isExhausted()) {
+            if (isHeld) {
+                park(ELECTION_CHECK_MS);
+            } else if (isExhausted()) {
                 releaseIfOpen();
+                // Other instances learn that the source has ended by taking it over.
+                leaveElection();
                 state = ConnectorState.EXHAUSTED;
             } else if (!work() && shouldRun() && !isExhausted()) {
                 park(settings.pollIntervalMs());
@@ -238,6 +256,7 @@ abstract class ConnectorTask implements Runnable {
             error = null;
             unconfirmedFailure = null;
             state = ConnectorState.STANDBY;
+            hasTriedToOpen = true;
         }
         return role == Election.Role.ACTIVE;
     }
@@ -256,6 +275,7 @@ abstract class ConnectorTask implements Runnable {
         error = messageOf(failure);
         state = ConnectorState.RETRYING;
         retries.increment();
+        hasTriedToOpen = true;
         log.warn("Connector {} retries in {} ms: {}", name, delayMs, error);
         long untilMs = clock.millis() + delayMs;
         while (shouldRun() && clock.millis() < untilMs) {

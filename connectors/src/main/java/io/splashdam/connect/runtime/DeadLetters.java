@@ -78,7 +78,7 @@ final class DeadLetters {
             long timestampMs) {
         if (!settings.skipsBadRecords()) {
             throw new BadRecordException(place + ": " + reason
-                    + "; fix it, or set errors.tolerance=all and errors.deadletterqueue.topic.name");
+                    + "; fix it, or set errors.tolerance=all and errors.dead.letter.queue.topic.name");
         }
         String topic = settings.deadLetterTopic();
         if (topic == null) {

@@ -96,7 +96,7 @@ final class SinkTask extends ConnectorTask {
         clearPending();
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.topicConfig());
+            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
         }
         OutputTransaction opened = logClient.transaction(group, "sink", ProcessingGuarantee.EXACTLY_ONCE);
         transaction = opened;

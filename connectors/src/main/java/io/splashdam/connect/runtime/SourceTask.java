@@ -78,7 +78,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         logClient.createTopicIfAbsent(topic, settings.topicPartitions(), settings.topicConfig());
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.topicConfig());
+            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
         }
         OutputTransaction opened =
                 logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);

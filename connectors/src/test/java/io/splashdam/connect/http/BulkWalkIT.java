@@ -35,7 +35,7 @@ class BulkWalkIT {
             "commit.max.bytes", "8000",
             "commit.interval.ms", "5",
             "errors.tolerance", "all",
-            "errors.deadletterqueue.topic.name", "dead",
+            "errors.dead.letter.queue.topic.name", "dead",
             "errors.retry.delay.max.ms", "2"));
 
     @TempDir

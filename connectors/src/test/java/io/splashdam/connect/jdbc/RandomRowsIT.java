@@ -88,7 +88,7 @@ class RandomRowsIT {
         ConnectSettings strict = ConnectSettings.parse(settings);
         Map<String, String> tolerant = new java.util.HashMap<>(settings);
         tolerant.put("errors.tolerance", "all");
-        tolerant.put("errors.deadletterqueue.topic.name", "refused");
+        tolerant.put("errors.dead.letter.queue.topic.name", "refused");
         ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam));
         runner.source("in", "rows", JdbcSource.of(postgres.database(), "rows_in", "id"), strict);
         runner.sink(

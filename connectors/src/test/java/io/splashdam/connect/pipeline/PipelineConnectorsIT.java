@@ -24,8 +24,8 @@ class PipelineConnectorsIT {
     @TempDir
     Path temp;
 
-    private static void start(ConnectRunner runner, Splashdam splashdam, String... lines) {
-        PipelineConnectors.start(runner, Embedded.on(splashdam), List.of(), definitions(lines), false);
+    private static void start(ConnectRunner runner, String... lines) {
+        PipelineConnectors.parse(definitions(lines)).forEach(connector -> connector.start(runner));
     }
 
     private static Map<String, String> definitions(String... lines) {
@@ -41,9 +41,9 @@ class PipelineConnectorsIT {
         Path input = Files.writeString(temp.resolve("in.csv"), "id,name\n1,Ann\n2,Bob\n");
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
+            splashdam.client().createTopic("people", 1, Map.of());
             start(
                     runner,
-                    splashdam,
                     "sink.out.type=file",
                     "sink.out.topics=people",
                     "sink.out.directory=" + temp.resolve("out"),
@@ -75,7 +75,6 @@ class PipelineConnectorsIT {
             runner.onFailure(failed -> heard.add(failed.name() + ": " + failed.error()));
             start(
                     runner,
-                    splashdam,
                     "source.in.type=file",
                     "source.in.path=" + temp.resolve("none"),
                     "source.in.once=true",
@@ -117,7 +116,7 @@ class PipelineConnectorsIT {
     void whatMakesNoSenseIsOneLine(String lines, String message) {
         try (Splashdam splashdam = Splashdam.inMemory();
                 ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
-            assertThatThrownBy(() -> start(runner, splashdam, lines.split(";")))
+            assertThatThrownBy(() -> start(runner, lines.split(";")))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage(message);
         }

@@ -262,7 +262,7 @@ class ConnectRunnerIT {
             awaitState(runner, "in", ConnectorState.FAILED);
             assertThat(runner.status("in").error())
                     .startsWith(input + " line 2: not JSON, column ")
-                    .endsWith("; fix it, or set errors.tolerance=all and errors.deadletterqueue.topic.name");
+                    .endsWith("; fix it, or set errors.tolerance=all and errors.dead.letter.queue.topic.name");
             Files.writeString(input, "{\"a\":1}\n{\"a\":2}\n");
             runner.restart("in");
             await().atMost(SOON).until(() -> runner.status("in").records() == 2);
@@ -279,7 +279,7 @@ class ConnectRunnerIT {
                     "in",
                     "rows",
                     FileTail.of(input).as(new JsonLines(null)).once(),
-                    settings("errors.tolerance", "all", "errors.deadletterqueue.topic.name", "dead"));
+                    settings("errors.tolerance", "all", "errors.dead.letter.queue.topic.name", "dead"));
             awaitState(runner, "in", ConnectorState.EXHAUSTED);
             assertThat(runner.status("in").rejected()).isEqualTo(1);
         }
@@ -326,7 +326,7 @@ class ConnectRunnerIT {
                     "out",
                     List.of("rows"),
                     FileSink.into(output),
-                    settings("errors.tolerance", "all", "errors.deadletterqueue.topic.name", "dead"));
+                    settings("errors.tolerance", "all", "errors.dead.letter.queue.topic.name", "dead"));
             await().atMost(SOON).until(() -> runner.status("out").records() == 1);
         }
         assertThat(lines(output)).containsExactly("good");

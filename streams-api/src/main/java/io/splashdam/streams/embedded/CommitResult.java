@@ -21,7 +21,7 @@ final class CommitResult {
             return future.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof LocalException refused && refused.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
-                throw new LogAccessFailure(
+                throw LogAccessFailure.otherInstance(
                         "Another instance of " + group + " runs elsewhere, as a member of the group " + group
                                 + ". This one cannot run in the broker's process at the same time. Stop the others,"
                                 + " or connect this one to the listener as well (KafkaCluster.at), or change its"

@@ -4,6 +4,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -18,10 +19,13 @@ import io.splashdam.streams.engine.runtime.StartFailure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs an application on a broker in the same process.
@@ -41,17 +45,20 @@ import java.util.stream.Collectors;
  * <p>Thread-safe.
  */
 public final class Embedded implements LogClient {
+    private static final Logger log = LoggerFactory.getLogger(Embedded.class);
     private static final long IDLE_COMMIT_INTERVAL_MS = 0;
 
     /** The settings of Kafka's clients that change records or their partitions, with any prefix. */
     private static final Pattern CLIENT_PLUG_INS = Pattern.compile(
             "((main\\.|restore\\.|global\\.)?consumer\\.|producer\\.)?(interceptor\\.classes|partitioner\\.class)");
 
+    private final Splashdam splashdam;
     private final HostBroker host;
     private final LocalClient client;
     private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
 
     private Embedded(Splashdam splashdam) {
+        this.splashdam = splashdam;
         this.host = new EmbeddedHost(splashdam);
         this.client = splashdam.client();
     }
@@ -150,7 +157,23 @@ public final class Embedded implements LogClient {
 
     @Override
     public void createTopicIfAbsent(String topic, int partitions, Map<String, String> config) {
-        client.createTopicIfAbsent(topic, partitions, config);
+        Map<String, String> others = new HashMap<>(config);
+        String replicas = others.remove(REPLICATION_FACTOR);
+        if (client.createTopicIfAbsent(topic, partitions, others) && replicas != null && !replicas.equals("1")) {
+            log.warn("replication.factor={} of topic {} has no effect on a single broker", replicas, topic);
+        }
+    }
+
+    @Override
+    public Map<String, String> topicSettings(String topic) {
+        Map<String, String> found = new HashMap<>();
+        TopicImage image = client.cluster().topic(topic);
+        if (image != null) {
+            TopicConfig.ofExisting(splashdam.broker().config(), image)
+                    .describe()
+                    .forEach(setting -> found.put(setting.name(), Objects.toString(setting.value(), "")));
+        }
+        return found;
     }
 
     @Override

@@ -60,6 +60,11 @@ public final class BrokerConfig {
         }
     }
 
+    /** Returns true if a broker has a setting with this name. */
+    public static boolean isSetting(String key) {
+        return BrokerSettings.find(key) != null;
+    }
+
     /** Returns the default configuration. Some defaults depend on the cores and the heap size of this process. */
     public static BrokerConfig defaults() {
         return of(Map.of());

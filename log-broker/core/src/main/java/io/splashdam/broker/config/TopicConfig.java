@@ -82,6 +82,11 @@ public final class TopicConfig {
         return own == null ? broker.settings().int32(setting) : Integer.parseInt(setting.canonical(own));
     }
 
+    /** Returns true if a topic has a setting with this name. */
+    public static boolean isSetting(String key) {
+        return TopicSettings.all().containsKey(key);
+    }
+
     /** Returns the configuration of a topic without settings, on a broker with default settings. */
     public static TopicConfig defaults() {
         return of(BrokerConfig.defaults(), Map.of());

@@ -30,6 +30,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,7 @@ public final class AppThreads {
     private volatile @Nullable Members members;
     private volatile @Nullable TopicWatch topicWatch;
     private @Nullable StandbyUpdateListener standbyListener;
-    private @Nullable Election election;
+    private volatile @Nullable Election election;
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
     private @Nullable EndOfInput endOfInput;
@@ -104,17 +106,20 @@ public final class AppThreads {
      * @throws io.splashdam.streams.engine.runtime.StartFailure if a topic is missing
      */
     void prepare() {
-        // A topology that has only global stores needs neither a group nor stream threads.
-        boolean isInGroup = exchange() == Exchange.TOPIC
-                && logClient.hasGroups()
-                && !topology.subTopologies().isEmpty();
-        resolveTopics(isInGroup);
+        boolean isInGroup = isInGroup();
+        if (config.isOn("create.missing.topics")) {
+            StartChecks.createMissingTopics(topology, config, logClient);
+        }
+        resolveTopics(Map.of());
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {
             globalStreamThread = globalThread(openStores);
         }
-        checkExchange(opened);
+        expectSameExchange(opened);
+        if (!topology.repartitions().isEmpty()) {
+            opened.storeExchange(exchange());
+        }
         TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
         topicWatch = watch;
         if (isInGroup) {
@@ -132,18 +137,34 @@ public final class AppThreads {
         context.checkCacheSize(threads.size());
     }
 
-    /** Finds the topics of patterns, and checks that the topology can run on the topics. */
-    private void resolveTopics(boolean isInGroup) {
-        if (config.isOn("create.missing.topics")) {
-            StartChecks.createMissingTopics(topology, config, logClient);
-        }
-        topology = isInGroup
-                ? FoundSources.soFar(topology, config, logClient::topics)
-                : FoundSources.of(topology, config.applicationId(), config.timestampExtractor(), logClient::topics);
-        Map<String, Integer> partitionCounts = new HashMap<>();
+    /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
+    void check(Map<String, Integer> planned) {
+        resolveTopics(planned);
+        expectSameExchange(Objects.requireNonNull(directory));
+    }
+
+    /** A topology that has only global stores needs neither a group nor stream threads. */
+    private boolean isInGroup() {
+        return exchange() == Exchange.TOPIC
+                && logClient.hasGroups()
+                && !topology.subTopologies().isEmpty();
+    }
+
+    /**
+     * Finds the topics of patterns, and checks that the topology can run on the topics.
+     *
+     * @param planned the numbers of partitions of topics that count as existing
+     */
+    private void resolveTopics(Map<String, Integer> planned) {
+        Supplier<Set<String>> topics = () -> Stream.concat(logClient.topics().stream(), planned.keySet().stream())
+                .collect(Collectors.toSet());
+        topology = isInGroup()
+                ? FoundSources.soFar(topology, config, topics)
+                : FoundSources.of(topology, config.applicationId(), config.timestampExtractor(), topics);
+        Map<String, Integer> partitionCounts = new HashMap<>(planned);
         // Planning reports missing sources and partitions that do not match.
         TaskPlan.of(topology, topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount), exchange());
-        StartChecks.run(topology, config, logClient);
+        StartChecks.run(topology, config, logClient, planned.keySet());
     }
 
     private AppStores openStores(StateDirectory opened) {
@@ -159,7 +180,7 @@ public final class AppThreads {
         return open;
     }
 
-    private void checkExchange(StateDirectory opened) {
+    private void expectSameExchange(StateDirectory opened) {
         if (!topology.repartitions().isEmpty()) {
             opened.checkExchange(exchange());
         }
@@ -203,11 +224,21 @@ public final class AppThreads {
     }
 
     /** Implements {@link KafkaStreams#endInput}. Must be called by only one thread. */
-    boolean endInput(CatchUp catchUp, Duration timeout) throws InterruptedException {
+    boolean endInput(Lifecycle app, Duration timeout) throws InterruptedException {
         if (endOfInput == null) {
-            endOfInput = new EndOfInput(planned());
+            endOfInput = new EndOfInput(
+                    app, planned().groups().stream().flatMap(List::stream).toList());
         }
-        return endOfInput.run(threads, catchUp, timeout);
+        return endOfInput.run(timeout);
+    }
+
+    /** Returns true if this instance runs all tasks of the application. Thread-safe. */
+    public boolean hasAllTasks() {
+        if (members == null) {
+            return election == null || election.role() == Election.Role.ACTIVE;
+        }
+        return threads.stream().mapToInt(thread -> thread.taskIds().size()).sum()
+                >= planned().taskCount();
     }
 
     /** Creates another thread without starting it. Returns null if the threads are not members of a group. */

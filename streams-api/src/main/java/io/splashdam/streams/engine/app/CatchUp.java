@@ -65,7 +65,7 @@ public record CatchUp(Lifecycle app) {
 
     /** Implements {@link KafkaStreams#endInput}. */
     public boolean endInput(Duration timeout) throws InterruptedException {
-        return !hasStopped() && app.started().endInput(this, timeout) && !hasStopped();
+        return !hasStopped() && app.started().endInput(app, timeout) && !hasStopped();
     }
 
     private boolean hasStopped() {

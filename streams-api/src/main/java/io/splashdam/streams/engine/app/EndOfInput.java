@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.runtime.StreamThread;
-import io.splashdam.streams.engine.runtime.TaskPlan;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.time.Duration;
@@ -18,7 +17,8 @@ import java.util.concurrent.TimeoutException;
  *
  * <p>Owned by the thread that ends the application.
  */
-final class EndOfInput {
+public final class EndOfInput {
+    private final Lifecycle app;
     private final List<NodeRef> steps = new ArrayList<>();
     // The results of the current step, one for each thread.
     private final List<CompletableFuture<Boolean>> futures = new ArrayList<>();
@@ -26,18 +26,20 @@ final class EndOfInput {
 
     private record NodeRef(int subTopology, String node) {}
 
-    EndOfInput(TaskPlan taskPlan) {
-        for (List<SubTopology> group : taskPlan.groups()) {
-            for (SubTopology part : group) {
-                for (TopologyNode topologyNode : part.nodes()) {
-                    steps.add(new NodeRef(part.id(), topologyNode.name()));
-                }
+    /** Creates the steps for some sub-topologies of a started application, which are given in topological order. */
+    public EndOfInput(Lifecycle app, List<SubTopology> parts) {
+        this.app = app;
+        for (SubTopology part : parts) {
+            for (TopologyNode topologyNode : part.nodes()) {
+                steps.add(new NodeRef(part.id(), topologyNode.name()));
             }
         }
     }
 
     /** Continues where the last call stopped. Returns true if all operators have been notified, or false on timeout. */
-    boolean run(List<StreamThread> threads, CatchUp catchUp, Duration timeout) throws InterruptedException {
+    public boolean run(Duration timeout) throws InterruptedException {
+        List<StreamThread> threads = app.started().threads();
+        CatchUp catchUp = new CatchUp(app);
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (next < steps.size()) {
             if (futures.isEmpty()) {

@@ -24,6 +24,7 @@ import io.splashdam.streams.processor.StateRestoreListener;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -108,6 +109,23 @@ public final class Lifecycle {
     private void expectCreated() {
         if (state() != State.CREATED) {
             throw new IllegalStateException("Expected an application that has not been started, but it is " + state());
+        }
+    }
+
+    /**
+     * Runs the checks of a start without starting the instance. It reads no input and writes nothing to the log.
+     *
+     * @param planned the numbers of partitions of missing topics that the caller creates before the start
+     * @throws StartFailure if a start would fail
+     */
+    public synchronized void check(Map<String, Integer> planned) {
+        expectCreated();
+        TaskBuilder.check(topology, context.settings().serdes(), context.exchange() == Exchange.LOCAL);
+        AppThreads opened = open();
+        try {
+            opened.check(planned);
+        } finally {
+            release(opened);
         }
     }
 

@@ -9,9 +9,7 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,14 +24,16 @@ final class StartChecks {
     /**
      * Checks that the output topics exist and that the names of the changelogs are not too long.
      *
+     * @param planned topics that count as existing
      * @throws StartFailure if a check fails; the message explains what to do
      */
-    static void run(ProcessorTopology topology, AppSettings config, LogClient logClient) {
-        checkDeadLetters(config, logClient);
+    static void run(ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
+        checkDeadLetters(config, logClient, planned);
         for (SubTopology part : topology.subTopologies()) {
             for (SinkNode sink : part.sinks()) {
                 if (sink.topicExtractor() == null
                         && !topology.isRepartition(sink.topic())
+                        && !planned.contains(sink.topic())
                         && isMissing(sink.topic(), logClient)) {
                     throw new StartFailure(
                             "Topic " + sink.topic() + ", which the operator " + topology.nodeLabel(sink.name())
@@ -48,16 +48,9 @@ final class StartChecks {
 
     /** Implements {@code create.missing.topics}. The topics get the brokers' default number of partitions. */
     static void createMissingTopics(ProcessorTopology topology, AppSettings config, LogClient logClient) {
-        // Stores are restored from these topics, so retention would lose their entries.
-        Set<String> compacted = new HashSet<>();
-        topology.globals()
-                .forEach(part -> compacted.addAll(part.sources().get(0).topics()));
+        Set<String> compacted = topology.restoredTopics();
         Set<String> topics = new TreeSet<>(topology.sourceTopics());
         for (SubTopology part : topology.subTopologies()) {
-            part.stores().stream()
-                    .map(StoreSpec::sourceTopic)
-                    .filter(Objects::nonNull)
-                    .forEach(compacted::add);
             part.sinks().stream()
                     .filter(sink -> sink.topicExtractor() == null)
                     .forEach(sink -> topics.add(sink.topic()));
@@ -89,9 +82,9 @@ final class StartChecks {
         return logClient.partitionCount(topic) < 0 && !(Profile.isKafkaStreams() && logClient.autoCreate(topic));
     }
 
-    private static void checkDeadLetters(AppSettings config, LogClient logClient) {
+    private static void checkDeadLetters(AppSettings config, LogClient logClient, Set<String> planned) {
         String topic = config.handlers().deadLetterTopic();
-        if (topic != null && isMissing(topic, logClient)) {
+        if (topic != null && !planned.contains(topic) && isMissing(topic, logClient)) {
             throw new StartFailure("Topic " + topic
                     + ", which errors.dead.letter.queue.topic.name specifies, does not exist; create it before the"
                     + " application starts, or set create.missing.topics=true");

@@ -229,15 +229,30 @@ public final class KafkaCluster implements LogClient {
         if (partitionCount(topic) >= 0) {
             return;
         }
+        Map<String, String> others = new HashMap<>(config);
+        String given = others.remove(REPLICATION_FACTOR);
+        short replicas = given == null ? settings.replicationFactor() : Short.parseShort(given);
         NewTopic wanted = new NewTopic(
                         topic,
                         partitions < 0 ? Optional.empty() : Optional.of(partitions),
-                        settings.replicationFactor() < 0 ? Optional.empty() : Optional.of(settings.replicationFactor()))
-                .configs(config);
+                        replicas < 0 ? Optional.empty() : Optional.of(replicas))
+                .configs(others);
         admin.callOrNull(
                 "creating topic " + topic,
                 client -> client.createTopics(List.of(wanted)).all(),
                 TopicExistsException.class);
+    }
+
+    @Override
+    public Map<String, String> topicSettings(String topic) {
+        Map<String, String> found = new HashMap<>();
+        configIfAllowed(topic).entries().forEach(entry -> found.put(entry.name(), entry.value()));
+        // A partition has more replicas while it is being moved.
+        partitions(topic).stream()
+                .mapToInt(partition -> partition.replicas().size())
+                .min()
+                .ifPresent(replicas -> found.put(REPLICATION_FACTOR, Integer.toString(replicas)));
+        return found;
     }
 
     @Override

@@ -53,7 +53,7 @@ final class KafkaFailure {
             if (cause instanceof ProducerFencedException
                     || cause instanceof InvalidProducerEpochException
                     || cause instanceof FencedInstanceIdException) {
-                return new LogAccessFailure(
+                return LogAccessFailure.otherInstance(
                         "Another instance has taken over transactional.id " + transactionalId
                                 + ". With exchange=local an application can have only one instance:"
                                 + " stop the other, or give this one another application.id",

@@ -9,6 +9,7 @@ public final class LogAccessFailure extends RuntimeException {
     private enum Kind {
         TIMEOUT,
         FENCED_MEMBER,
+        OTHER_INSTANCE,
         OTHER
     }
 
@@ -37,6 +38,17 @@ public final class LogAccessFailure extends RuntimeException {
     /** Creates the exception for a member whose group knows its instance under another member id (KIP-345). */
     public static LogAccessFailure fencedMember(String message, Throwable cause) {
         return new LogAccessFailure(message, cause, Kind.FENCED_MEMBER);
+    }
+
+    /** Creates the exception for an instance that cannot continue beside another one. */
+    public static LogAccessFailure otherInstance(String message, @Nullable Throwable cause) {
+        return new LogAccessFailure(message, cause, Kind.OTHER_INSTANCE);
+    }
+
+    /** Returns true if another instance of the application has caused a failure. */
+    public static boolean isConflict(Throwable failure) {
+        return isFencedMember(failure)
+                || (failure instanceof LogAccessFailure access && access.kind == Kind.OTHER_INSTANCE);
     }
 
     static boolean isFencedMember(Throwable failure) {

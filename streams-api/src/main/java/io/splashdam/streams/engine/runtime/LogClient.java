@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 public interface LogClient {
     /** The default of {@code transaction.timeout.ms}, as in Kafka Streams. */
     int TRANSACTION_TIMEOUT_MS = 10_000;
+
+    /** The key of the number of replicas among the settings of a topic. */
+    String REPLICATION_FACTOR = "replication.factor";
+
     /** Returns the {@code exchange} that is used if the settings do not contain one. */
     default Exchange defaultExchange() {
         return Exchange.LOCAL;
@@ -70,9 +74,14 @@ public interface LogClient {
      * Creates a topic unless it exists.
      *
      * @param partitions the number of partitions, or -1 for the default of the brokers
-     * @param config topic settings by their Kafka names
+     * @param config topic settings by their Kafka names. It may also contain {@link #REPLICATION_FACTOR}
      */
     void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);
+
+    /** Returns the settings in effect for an existing topic and its {@link #REPLICATION_FACTOR}, as far as they are known. */
+    default Map<String, String> topicSettings(String topic) {
+        return Map.of();
+    }
 
     /**
      * Returns a new source. It reads only committed records, unless {@code guarantee} and the settings of this client

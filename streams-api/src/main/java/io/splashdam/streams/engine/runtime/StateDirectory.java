@@ -122,7 +122,7 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * Stores the exchange of the application.
+     * Compares the exchange of the application with the stored one.
      *
      * @throws StartFailure if the application has used another exchange before
      */
@@ -138,7 +138,15 @@ public final class StateDirectory implements AutoCloseable {
                         + " set exchange=" + before + ", or reset the application: delete its changelogs, repartition"
                         + " topics, offsets and state directory");
             }
-            Files.writeString(file, wanted);
+        } catch (IOException e) {
+            throw unusable(directory, e);
+        }
+    }
+
+    /** Stores the exchange of the application for {@link #checkExchange}. */
+    public void storeExchange(Exchange exchange) {
+        try {
+            Files.writeString(directory.resolve("exchange"), exchange.name().toLowerCase(Locale.ROOT));
         } catch (IOException e) {
             throw unusable(directory, e);
         }

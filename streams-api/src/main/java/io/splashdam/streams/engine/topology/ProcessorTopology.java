@@ -6,6 +6,7 @@ import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -164,6 +165,18 @@ public class ProcessorTopology {
                 source.topics().stream().filter(topic -> !isRepartition(topic)).forEach(topics::add);
             }
         }
+        return topics;
+    }
+
+    /** Returns the input topics from which stores are restored. Retention would lose their entries. */
+    public final Set<String> restoredTopics() {
+        Set<String> topics = new LinkedHashSet<>();
+        globals().forEach(part -> topics.addAll(part.sources().get(0).topics()));
+        subTopologies().stream()
+                .flatMap(part -> part.stores().stream())
+                .map(StoreSpec::sourceTopic)
+                .filter(Objects::nonNull)
+                .forEach(topics::add);
         return topics;
     }
 

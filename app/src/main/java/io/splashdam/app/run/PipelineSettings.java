@@ -1,0 +1,185 @@
+package io.splashdam.app.run;
+
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.streams.StreamsConfig;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the keys of a pipeline by their owners, before any class is loaded. docs/pipelines.md describes them.
+ *
+ * @param classpath jars and directories that contain the applications
+ * @param embedded data directory of a broker in this process, or null
+ * @param bootstrap address of a cluster, or null
+ * @param listen port on which the embedded broker accepts Kafka clients; null for none
+ * @param http address of the HTTP server; null for none
+ * @param app the class of the only application, or null if there is none or they have names
+ * @param apps the keys behind {@code app.NAME.} by name, including {@code class}
+ * @param shared the settings of all applications, including the pipeline's {@code application.id}
+ * @param connectors the keys that begin with {@code source.} or {@code sink.}
+ * @param topics the keys that declare topics
+ * @param broker the settings of the embedded broker, without the prefix {@code broker.}
+ */
+record PipelineSettings(
+        List<Path> classpath,
+        @Nullable Path embedded,
+        @Nullable String bootstrap,
+        @Nullable Integer listen,
+        @Nullable String http,
+        @Nullable String app,
+        Map<String, Map<String, String>> apps,
+        Map<String, String> shared,
+        Map<String, String> connectors,
+        Map<String, String> topics,
+        Map<String, String> broker) {
+    static final String NO_APPLICATION = "--app CLASS and --classpath JAR are needed";
+
+    private static final Pattern CLIENT_KEY = Pattern.compile(
+            "(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
+                    + "|cluster\\.timeout\\.ms|replication\\.factor");
+    private static final Set<String> OPTIONS = Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http");
+
+    /**
+     * Sorts and validates the keys.
+     *
+     * @param needsLog false if the pipeline is only printed
+     * @throws CommandFailure if they are invalid
+     */
+    static PipelineSettings of(Map<String, String> keys, boolean needsLog) {
+        Map<String, String> left = new TreeMap<>(keys);
+        String app = left.remove("app");
+        String classpath = left.remove("classpath");
+        String embedded = left.remove("embedded");
+        String bootstrap = left.remove("bootstrap");
+        String listen = left.remove("listen");
+        String http = left.remove("http");
+        Map<String, String> connectors = take(left, key -> key.startsWith("source.") || key.startsWith("sink."));
+        Map<String, String> topics = take(left, TopicKeys::isDeclaration);
+        Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
+        // A single application may have settings of its own that begin with "app.".
+        Map<String, Map<String, String>> apps = app == null ? apps(take(left, key -> key.startsWith("app."))) : Map.of();
+        if (app == null && apps.isEmpty() && connectors.isEmpty()) {
+            throw usage(NO_APPLICATION);
+        }
+        if (needsLog && (embedded == null) == (bootstrap == null)) {
+            throw usage("exactly one of --embedded DIR and --bootstrap HOST:PORT is needed");
+        }
+        if (needsLog && listen != null && embedded == null) {
+            throw usage("--listen requires --embedded");
+        }
+        left.keySet().forEach(key -> checkSetting("", key, embedded != null));
+        apps.forEach((name, own) -> own.keySet().forEach(key -> checkSetting("app." + name + ".", key, embedded != null)));
+        if (app != null) {
+            left.putIfAbsent("application.id", app.substring(app.lastIndexOf('.') + 1));
+        }
+        left.putIfAbsent("state.dir", embedded == null ? "splashdam-streams" : embedded + File.separator + "streams");
+        return new PipelineSettings(
+                paths(classpath == null ? "" : classpath),
+                embedded == null ? null : Path.of(embedded),
+                bootstrap,
+                listen == null ? null : port(listen),
+                http,
+                app,
+                apps,
+                left,
+                connectors,
+                topics,
+                broker);
+    }
+
+    /** Returns those of the shared settings that are only for Kafka's clients, which connectors use too. */
+    Map<String, String> clientSettings() {
+        return take(new TreeMap<>(shared), CLIENT_KEY.asMatchPredicate());
+    }
+
+    private static Map<String, String> take(Map<String, String> keys, Predicate<String> isWanted) {
+        Map<String, String> taken = new TreeMap<>(keys);
+        taken.keySet().removeIf(isWanted.negate());
+        keys.keySet().removeAll(taken.keySet());
+        return taken;
+    }
+
+    private static Map<String, Map<String, String>> apps(Map<String, String> keys) {
+        Map<String, Map<String, String>> apps = new TreeMap<>();
+        keys.forEach((key, value) -> {
+            String[] words = key.split("\\.", 3);
+            if (words.length < 3 || !words[1].matches("[\\w-]+")) {
+                throw usage(key + ": expected app.NAME.KEY, with letters, digits, '_' and '-' in NAME");
+            }
+            if (!keys.containsKey("app." + words[1] + ".class")) {
+                throw usage(key + ": there is no application " + words[1] + "; correct the name, or add app." + words[1]
+                        + ".class");
+            }
+            apps.computeIfAbsent(words[1], any -> new TreeMap<>()).put(words[2], value);
+        });
+        return apps;
+    }
+
+    private static Map<String, String> broker(Map<String, String> keys) {
+        Map<String, String> settings = new TreeMap<>();
+        // Some names, such as broker.rack, have the prefix already.
+        keys.forEach((key, value) ->
+                settings.put(BrokerConfig.isSetting(key) ? key : key.substring("broker.".length()), value));
+        if (settings.containsKey("log.dirs") || settings.containsKey("log.dir")) {
+            throw usage("broker.log.dirs would have no effect; name the directory with --embedded DIR");
+        }
+        return settings;
+    }
+
+    /** Refuses keys that would reach an application, although they are meant for something else. */
+    private static void checkSetting(String prefix, String key, boolean isEmbedded) {
+        if (isEmbedded && CLIENT_KEY.matcher(key).matches()) {
+            throw usage("--set " + prefix + key + ": is a setting of Kafka's clients, which requires --bootstrap");
+        }
+        if (key.matches("app\\.[^.]+\\.class")) {
+            throw usage(key + " cannot be combined with app or --app; give every application a name");
+        }
+        if (OPTIONS.contains(key)
+                || key.matches("bootstrap\\.servers|(source|sink|broker)\\..*")
+                || TopicKeys.isDeclaration(key)) {
+            throw usage(prefix + key + ": applies to the whole pipeline; write " + key);
+        }
+        if (BrokerConfig.isSetting(key)
+                && !CLIENT_KEY.matcher(key).matches()
+                && !StreamsConfig.configDef().names().contains(key)
+                && !ProducerConfig.configNames().contains(key)
+                && !ConsumerConfig.configNames().contains(key)) {
+            throw usage(prefix + key + " is a setting of brokers; write broker." + key + " for the one of --embedded");
+        }
+    }
+
+    private static List<Path> paths(String classpath) {
+        return Pattern.compile(File.pathSeparator, Pattern.LITERAL)
+                .splitAsStream(classpath)
+                .filter(path -> !path.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+
+    private static int port(String text) {
+        try {
+            int port = Integer.parseInt(text.substring(text.lastIndexOf(':') + 1));
+            if (port >= 0 && port < 65_536) {
+                return port;
+            }
+        } catch (NumberFormatException e) {
+            // The exception below reports it.
+        }
+        throw usage("--listen " + text + ": expected a port");
+    }
+
+    static CommandFailure usage(String what) {
+        return new CommandFailure(ExitCode.USAGE, what + "; see `splashdam run --help`", "");
+    }
+}

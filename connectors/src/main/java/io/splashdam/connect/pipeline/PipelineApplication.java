@@ -1,0 +1,57 @@
+package io.splashdam.connect.pipeline;
+
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes an application of a pipeline.
+ *
+ * @param name identifies it in messages and diagrams
+ * @param config its settings, with an {@code application.id} of its own
+ * @param topology may declare connectors
+ */
+public record PipelineApplication(String name, StreamsConfig config, ProcessorTopology topology) {
+    /** Returns the dead letter topic, or null if there is none. */
+    public @Nullable String deadLetterTopic() {
+        return config.getString("errors.dead.letter.queue.topic.name");
+    }
+
+    /** Returns the output topics and the dead letter topic, without those that are chosen for each record. */
+    Set<String> writtenTopics() {
+        Set<String> topics = new TreeSet<>();
+        sinks().filter(sink -> sink.topicExtractor() == null && !topology.isRepartition(sink.topic()))
+                .forEach(sink -> topics.add(sink.topic()));
+        Optional.ofNullable(deadLetterTopic()).ifPresent(topics::add);
+        return topics;
+    }
+
+    /** Returns true if a source selects this topic by a pattern. */
+    boolean matches(String topic) {
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .map(SourceNode::pattern)
+                .anyMatch(pattern -> pattern != null && pattern.matcher(topic).matches());
+    }
+
+    /** Returns true if the application chooses topics for each record, so that it may write any topic. */
+    boolean choosesTopics() {
+        return sinks().anyMatch(sink -> sink.topicExtractor() != null);
+    }
+
+    private Stream<SinkNode> sinks() {
+        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream());
+    }
+
+    /** Returns {@code app.NAME}. */
+    @Override
+    public String toString() {
+        return "app." + name;
+    }
+}

@@ -1,0 +1,176 @@
+package io.splashdam.connect.pipeline;
+
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.EndOfInput;
+import io.splashdam.streams.engine.runtime.Election;
+import io.splashdam.streams.engine.runtime.EndOffsetCheck;
+import io.splashdam.streams.engine.runtime.LogAccessFailure;
+import io.splashdam.streams.engine.runtime.LogClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings a pipeline to its end, step by step. Owned by one thread.
+ *
+ * <pre>
+ *   the sources end ─► drain ─► for each sub-topology, writers first: close its windows, drain
+ * </pre>
+ *
+ * To drain is to wait for each application and sink in turn, until no record is left between them. A window is therefore
+ * closed only after it has got everything that the windows before it have emitted.
+ *
+ * <p>An instance can close only the windows of its own tasks. If several instances end, all but an elected one leave
+ * after the first drain, and that one closes the windows when it has all tasks.
+ */
+public final class PipelineEnd implements AutoCloseable {
+    private static final Duration STEP_TIMEOUT = Duration.ofMillis(500);
+
+    /** How long the elected instance waits for the others to leave. */
+    private static final Duration OTHERS_TIMEOUT = Duration.ofSeconds(60);
+
+    private final PipelineParts parts;
+    private final List<KafkaStreams> apps;
+    private final ConnectRunner connectors;
+    private final LogClient logClient;
+    private final List<Stage> stages;
+    private final boolean hasCycle;
+
+    /** The stages whose windows are closed. */
+    private final List<Stage> stateful;
+
+    private boolean isExhausted;
+    private int drained;
+    private @Nullable EndOffsetCheck endsBeforeDrain;
+    private int closed;
+    private @Nullable EndOfInput closing;
+    private @Nullable Election election;
+    private long sharedSinceNs;
+
+    PipelineEnd(
+            PipelineParts parts,
+            List<KafkaStreams> apps,
+            ConnectRunner connectors,
+            LogClient logClient,
+            boolean closesWindows) {
+        this.parts = parts;
+        this.apps = apps;
+        this.connectors = connectors;
+        this.logClient = logClient;
+        this.stages = Stage.inOrder(parts, apps);
+        this.hasCycle = Stage.hasCycle(stages);
+        this.stateful = stages.stream()
+                .filter(stage -> closesWindows && stage.part() != null && !stage.part().stores().isEmpty())
+                .toList();
+    }
+
+    /**
+     * Continues, and returns true when the end has been reached. Returns false soon if it has to wait.
+     *
+     * @throws LogAccessFailure if windows are to be closed, but other instances of the pipeline keep running
+     */
+    public boolean advance() throws InterruptedException {
+        isExhausted = isExhausted || connectors.isExhausted();
+        while (isExhausted && drain()) {
+            if (stateful.isEmpty()) {
+                return true;
+            }
+            if (!hasAllTasks()) {
+                // Tasks that return to this instance may have missed the steps so far.
+                closed = 0;
+                closing = null;
+                drained = 0;
+                return isLeftToAnother();
+            }
+            if (closed == stateful.size()) {
+                return true;
+            }
+            if (!closeWindows(stateful.get(closed))) {
+                return false;
+            }
+            closed++;
+            drained = 0;
+        }
+        return false;
+    }
+
+    private boolean drain() throws InterruptedException {
+        while (drained < stages.size()) {
+            if (drained == 0 && hasCycle) {
+                endsBeforeDrain = ends();
+            }
+            if (!isCaughtUp(drained)) {
+                return false;
+            }
+            drained++;
+            if (drained == stages.size() && endsBeforeDrain != null && !endsBeforeDrain.hasSameEnds(ends())) {
+                drained = 0;
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isCaughtUp(int index) throws InterruptedException {
+        KafkaStreams app = stages.get(index).app();
+        if (app == null) {
+            return connectors.isWritten(stages.get(index).sink());
+        }
+        return (index > 0 && stages.get(index - 1).app() == app) || app.awaitCaughtUp(STEP_TIMEOUT);
+    }
+
+    /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */
+    private EndOffsetCheck ends() {
+        boolean isAny = parts.applications().stream().anyMatch(PipelineApplication::choosesTopics);
+        List<String> between = (isAny ? logClient.topics() : parts.writers().keySet())
+                .stream()
+                        .filter(topic -> stages.stream().anyMatch(stage -> stage.reads().test(topic)))
+                        .toList();
+        return new EndOffsetCheck(parts.id(), between, logClient);
+    }
+
+    private boolean closeWindows(Stage stage) throws InterruptedException {
+        if (closing == null) {
+            closing = new EndOfInput(
+                    Objects.requireNonNull(stage.app()).internals(), List.of(Objects.requireNonNull(stage.part())));
+        }
+        if (!closing.run(STEP_TIMEOUT)) {
+            return false;
+        }
+        closing = null;
+        return true;
+    }
+
+    private boolean hasAllTasks() {
+        return apps.stream().allMatch(app -> app.internals().started().hasAllTasks());
+    }
+
+    private boolean isLeftToAnother() {
+        if (election == null) {
+            election = logClient.election(parts.id() + "-end");
+            sharedSinceNs = System.nanoTime();
+        }
+        if (election == null) {
+            return false;
+        }
+        if (election.role() == Election.Role.STANDBY) {
+            return true;
+        }
+        if (System.nanoTime() - sharedSinceNs > OTHERS_TIMEOUT.toNanos()) {
+            throw LogAccessFailure.otherInstance(
+                    "Another instance of " + parts.id() + " keeps running, so the last windows stay open. Stop it and"
+                            + " run this one again, or end with --keep-windows",
+                    null);
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        if (election != null) {
+            election.close();
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.splashdam.connect.pipeline;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Describes what a pipeline consists of. Immutable.
+ *
+ * @param id the name under which the progress of the connectors is stored
+ * @param connectors all connectors, including those that the topologies declare
+ * @param topics the declared topics
+ */
+public record PipelineParts(
+        String id,
+        List<PipelineApplication> applications,
+        List<ConnectorDefinition> connectors,
+        List<TopicDefinition> topics) {
+    /** Throws an {@link IllegalArgumentException} if two parts would store their progress under the same name. */
+    public PipelineParts {
+        applications = List.copyOf(applications);
+        connectors = List.copyOf(connectors);
+        topics = List.copyOf(topics);
+        Map<String, Object> byGroup = new HashMap<>();
+        Map<String, Object> byName = new HashMap<>();
+        for (PipelineApplication application : applications) {
+            claim(byGroup, "consumer group", application.config().applicationId(), application);
+        }
+        for (ConnectorDefinition connector : connectors) {
+            claim(byName, "name", connector.name(), connector);
+            if (!connector.isSource()) {
+                claim(byGroup, "consumer group", id + "-" + connector.name(), connector);
+            }
+        }
+    }
+
+    private static void claim(Map<String, Object> owners, String kind, String name, Object owner) {
+        Object other = owners.putIfAbsent(name, owner);
+        if (other != null) {
+            throw new IllegalArgumentException(other + " and " + owner + " have the same " + kind + ", " + name
+                    + ", so that they would share their progress; rename one of them");
+        }
+    }
+
+    /** Returns a copy whose sources end when they have read all existing data. */
+    public PipelineParts once() {
+        return new PipelineParts(
+                id, applications, connectors.stream().map(ConnectorDefinition::once).toList(), topics);
+    }
+
+    /** Returns a copy with these declared topics. */
+    public PipelineParts withTopics(List<TopicDefinition> declared) {
+        return new PipelineParts(id, applications, connectors, declared);
+    }
+
+    /** Returns the topics that applications and connectors name. */
+    public Set<String> namedTopics() {
+        Set<String> named = new TreeSet<>(readers().keySet());
+        named.addAll(writers().keySet());
+        return named;
+    }
+
+    /** Returns true if a part names a topic, reads it by a pattern, or may choose it for a record. */
+    public boolean mayUse(String topic) {
+        return namedTopics().contains(topic)
+                || applications.stream().anyMatch(each -> each.choosesTopics() || each.matches(topic));
+    }
+
+    /** Returns the names of the parts that read each topic. */
+    Map<String, List<String>> readers() {
+        Map<String, List<String>> readers = new TreeMap<>();
+        applications.forEach(each -> add(readers, each.topology().sourceTopics(), each));
+        connectors.stream().filter(each -> !each.isSource()).forEach(each -> add(readers, each.topics(), each));
+        return readers;
+    }
+
+    /** Returns the names of the parts that write each topic. */
+    Map<String, List<String>> writers() {
+        Map<String, List<String>> writers = new TreeMap<>();
+        for (ConnectorDefinition each : connectors) {
+            add(writers, each.isSource() ? each.topics() : List.of(), each);
+            add(writers, Stream.ofNullable(each.settings().deadLetterTopic()).toList(), each);
+        }
+        applications.forEach(each -> add(writers, each.writtenTopics(), each));
+        return writers;
+    }
+
+    private static void add(Map<String, List<String>> users, Collection<String> topics, Object user) {
+        topics.forEach(topic -> users.computeIfAbsent(topic, any -> new ArrayList<>()).add(user.toString()));
+    }
+}
