@@ -1,6 +1,5 @@
 package io.splashdam.connect.runtime;
 
-import java.util.Map;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
@@ -16,6 +15,7 @@ import io.splashdam.streams.engine.task.PartitionHash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 

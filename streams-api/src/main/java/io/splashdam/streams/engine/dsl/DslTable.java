@@ -5,6 +5,7 @@ import static io.splashdam.streams.kstream.internals.Arguments.given;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
@@ -16,6 +17,7 @@ import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.processor.TransformerContext;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Grouped;
@@ -40,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -273,8 +276,8 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         Named named = how.named();
         String name = named != null ? named.name() : graph.newName("KTABLE-SUPPRESS-");
         String kept = named != null ? named.name() + "-store" : graph.storeName(null, "KTABLE-SUPPRESS-");
-        long openMs = origin.windowOpenMs();
-        if (limit == null && openMs == TableOrigin.NO_WINDOWS) {
+        WindowCut windows = origin.windows();
+        if (limit == null && windows == null) {
             throw new TopologyException("suppress(untilWindowCloses) needs a table of windows, but " + graph.builder().label(node)
                     + " is none; use untilTimeLimit, or suppress directly behind the windowed aggregation");
         }
@@ -291,7 +294,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         Suppression.Limits buffer = how.buffer();
         Suppress.SuppressConfig plan = new Suppress.SuppressConfig(
                 limit == null,
-                limit == null ? openMs : limit.toMillis(),
+                limit == null ? Objects.requireNonNull(windows).openMs() : limit.toMillis(),
                 buffer.maxRecords(),
                 buffer.maxBytes(),
                 how.isStrict(),
@@ -301,10 +304,16 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
                         new StoreSpec(kept, ValueLayout.PLAIN, buffer.isLogged())
                                 .withChangelogConfig(buffer.changelogConfig()),
                         new StoreSerdes(keySerde, valueSerde));
-        AggregateStore held = new AggregateStore(kept, keySerde, valueSerde, false);
+        // Kafka Streams passes the windowed keys to the default serde, and most serdes fail with them.
+        boolean wrapsDefault = keySerde == null && !Profile.isKafkaStreams();
+        Function<OperatorContext, AggregateStore> held = context -> new AggregateStore(
+                kept,
+                wrapsDefault && windows != null ? windows.windowedSerde(context.defaultKeySerde()) : keySerde,
+                valueSerde,
+                false);
         TableRequirements demand = new TableRequirements();
         graph.add(new ProcessorNode(name, List.of(node), Suppress.of(held, plan), List.of(kept)));
-        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, demand));
+        return new DslTable<>(graph, name, keySerde, valueSerde, null, TableOrigin.suppressed(origin, held, kept, demand));
     }
 
     @Override

@@ -51,6 +51,6 @@ record StoredWindows<K, A>(
                 windowed,
                 values,
                 materialized.named() == null ? null : name,
-                TableOrigin.windowed(TableView.ofWindows(kept()), changes.requirements(), windows.openMs()));
+                TableOrigin.windowed(TableView.ofWindows(kept()), changes.requirements(), windows));
     }
 }

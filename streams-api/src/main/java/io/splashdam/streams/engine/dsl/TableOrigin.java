@@ -27,12 +27,9 @@ interface TableOrigin {
     /** How another operator looks into the table; one that must be kept for that is kept from now on. */
     TableView view();
 
-    /** No windows stand behind the table. */
-    long NO_WINDOWS = -1;
-
-    /** How long after its end a window behind the table may still change, in milliseconds; {@link #NO_WINDOWS} for a table without. */
-    default long windowOpenMs() {
-        return NO_WINDOWS;
+    /** Returns the windows that are the keys of the table, or null if it has none. */
+    default @Nullable WindowCut windows() {
+        return null;
     }
 
     /** No versions stand behind the table. */
@@ -48,7 +45,7 @@ interface TableOrigin {
     }
 
     /** A table that holds the changes of another one back. */
-    static TableOrigin suppressed(TableOrigin above, AggregateStore buffer, TableRequirements demand) {
+    static TableOrigin suppressed(TableOrigin above, Function<OperatorContext, AggregateStore> buffer, String store, TableRequirements demand) {
         return new TableOrigin() {
             @Override
             public boolean sendOldValues(boolean isForced) {
@@ -58,12 +55,12 @@ interface TableOrigin {
             @Override
             public TableView view() {
                 demand.requireStore();
-                return Suppress.view(buffer, above.view());
+                return Suppress.view(store, buffer, above.view());
             }
 
             @Override
-            public long windowOpenMs() {
-                return above.windowOpenMs();
+            public @Nullable WindowCut windows() {
+                return above.windows();
             }
         };
     }
@@ -111,7 +108,7 @@ interface TableOrigin {
     }
 
     /** A table of windows. */
-    static TableOrigin windowed(TableView view, TableRequirements demand, long openMs) {
+    static TableOrigin windowed(TableView view, TableRequirements demand, WindowCut windows) {
         return new TableOrigin() {
             @Override
             public boolean sendOldValues(boolean isForced) {
@@ -125,8 +122,8 @@ interface TableOrigin {
             }
 
             @Override
-            public long windowOpenMs() {
-                return openMs;
+            public @Nullable WindowCut windows() {
+                return windows;
             }
         };
     }
@@ -157,8 +154,8 @@ interface TableOrigin {
             }
 
             @Override
-            public long windowOpenMs() {
-                return above.windowOpenMs();
+            public @Nullable WindowCut windows() {
+                return above.windows();
             }
         };
     }
@@ -190,8 +187,8 @@ interface TableOrigin {
             }
 
             @Override
-            public long windowOpenMs() {
-                return above.windowOpenMs();
+            public @Nullable WindowCut windows() {
+                return above.windows();
             }
         };
     }
@@ -213,8 +210,10 @@ interface TableOrigin {
             }
 
             @Override
-            public long windowOpenMs() {
-                return Math.max(left.windowOpenMs(), right.windowOpenMs());
+            public @Nullable WindowCut windows() {
+                WindowCut one = left.windows();
+                WindowCut other = right.windows();
+                return one == null || (other != null && other.openMs() > one.openMs()) ? other : one;
             }
         };
     }

@@ -10,6 +10,7 @@ import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.state.Stores;
@@ -100,5 +101,27 @@ class SerdeChoiceTest {
 
     private TopologyTestDriver driver() {
         return new TopologyTestDriver(builder.build(), STRING, STRING, 0);
+    }
+
+    @Test
+    void suppressWrapsTheDefaultSerdeOfWindowedKeys() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("in")
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .count()
+                .mapValues(count -> "n=" + count)
+                .suppress(Suppressed.untilTimeLimit(Duration.ofMillis(10), Suppressed.BufferConfig.unbounded()))
+                .toStream((window, count) -> window.key() + window.window().end())
+                .to("out");
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build(), Serdes.String(), Serdes.String(), 0)) {
+            var in = driver.createInputTopic("in", Serdes.String(), Serdes.String());
+            in.pipeInput("a", "", 1);
+            in.pipeInput("a", "", 2);
+            in.pipeInput("a", "", 20);
+            assertThat(driver.createOutputTopic("out", Serdes.String(), Serdes.String())
+                            .readKeyValuesToMap())
+                    .isEqualTo(Map.of("a10", "n=2"));
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,22 +69,22 @@ public final class Suppress implements Operator {
     }
 
     /** Returns a factory for an operator that keeps the held changes in {@code store}. */
-    public static OperatorFactory of(AggregateStore store, SuppressConfig plan) {
-        return context -> new Suppress(context, store, plan);
+    public static OperatorFactory of(Function<OperatorContext, AggregateStore> store, SuppressConfig plan) {
+        return context -> new Suppress(context, store.apply(context), plan);
     }
 
     /** Returns a view of the table whose held changes are in {@code store}. */
-    public static TableView view(AggregateStore store, TableView upstream) {
+    public static TableView view(String name, Function<OperatorContext, AggregateStore> store, TableView upstream) {
         return new TableView() {
             @Override
             public List<String> stores() {
-                return Stream.concat(Stream.of(store.name()), upstream.stores().stream())
+                return Stream.concat(Stream.of(name), upstream.stores().stream())
                         .toList();
             }
 
             @Override
             public Lookup open(OperatorContext context) {
-                return new SuppressedLookup(SuppressionBuffer.of(context, store), upstream.open(context));
+                return new SuppressedLookup(SuppressionBuffer.of(context, store.apply(context)), upstream.open(context));
             }
         };
     }
