@@ -47,12 +47,12 @@ public final class AccessLog implements Sample {
                         Sources.of("access-log", FileTail.of(log).once()),
                         Consumed.with(TEXT, TEXT).withTimestampExtractor(Request::timeOf))
                 .flatMapValues(Request::in);
-        perMinute(requests, Request::path, request -> request.status() >= 500)
+        perMinute("by-path", requests, Request::path, request -> request.status() >= 500)
                 .filter((path, requestCounts) ->
                         requestCounts.all() >= 20 && requestCounts.bad() * 10 > requestCounts.all())
                 .mapValues(requestCounts -> requestCounts.bad() + " of " + requestCounts.all() + " requests failed")
                 .to(ALERTS, Produced.with(TEXT, TEXT));
-        perMinute(requests, Request::address, request -> request.status() == 401)
+        perMinute("by-address", requests, Request::address, request -> request.status() == 401)
                 .filter((address, requestCounts) -> requestCounts.bad() >= 10)
                 .mapValues(requestCounts -> requestCounts.bad() + " wrong passwords")
                 .to(ALERTS, Produced.with(TEXT, TEXT));
@@ -60,7 +60,7 @@ public final class AccessLog implements Sample {
     }
 
     private static KStream<String, RequestCounts> perMinute(
-            KStream<String, Request> requests, Function<Request, String> by, Predicate<Request> isBad) {
+            String store, KStream<String, Request> requests, Function<Request, String> by, Predicate<Request> isBad) {
         return requests.groupBy((none, request) -> by.apply(request), Grouped.with(TEXT, JsonSerde.of(Request.class)))
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
                 .emitStrategy(EmitStrategy.onWindowClose())
@@ -68,7 +68,7 @@ public final class AccessLog implements Sample {
                         () -> new RequestCounts(0, 0),
                         (key, next, requestCounts) -> new RequestCounts(
                                 requestCounts.all() + 1, requestCounts.bad() + (isBad.test(next) ? 1 : 0)),
-                        Materialized.with(TEXT, JsonSerde.of(RequestCounts.class)))
+                        Materialized.as(store, TEXT, JsonSerde.of(RequestCounts.class)))
                 .toStream((window, requestCounts) ->
                         Instant.ofEpochMilli(window.window().start()) + " " + window.key());
     }

@@ -12,6 +12,7 @@ import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class Enrichment implements Sample {
 
     static Topology topology() {
         StreamsBuilder builder = new StreamsBuilder();
-        KTable<String, String> customers = builder.table(CUSTOMERS, Consumed.with(TEXT, TEXT));
+        KTable<String, String> customers = builder.table(CUSTOMERS, Materialized.as("cities", TEXT, TEXT));
         KStream<String, String> orders = builder.stream(ORDERS, Consumed.with(TEXT, TEXT));
         orders.leftJoin(customers, (order, city) -> order + " to " + (city == null ? "an unknown address" : city))
                 .to(SHIPMENTS, Produced.with(TEXT, TEXT));

@@ -7,6 +7,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -40,11 +41,11 @@ public final class Flights {
     /** Returns the topology, which {@code splashdam run} loads by the name of this class. */
     public static Topology topology() {
         StreamsBuilder builder = new StreamsBuilder();
-        KTable<String, Airport> airports = builder.table("airports", Consumed.with(KEYS, JsonSerde.of(Airport.class)));
+        KTable<String, Airport> airports = builder.table("airports", Materialized.as("airports", KEYS, JsonSerde.of(Airport.class)));
         builder.stream("flights-raw", Consumed.with(KEYS, JsonSerde.of(Raw.class)))
                 .flatMapValues(Flights::clean)
-                .toTable(Materialized.with(KEYS, JsonSerde.of(Flight.class)))
-                .join(airports, Flight::origin, Flights::enrich, Materialized.with(KEYS, JsonSerde.of(Row.class)))
+                .toTable(Materialized.as("valid-flights", KEYS, JsonSerde.of(Flight.class)))
+                .join(airports, Flight::origin, Flights::enrich, TableJoined.as("origins"), Materialized.as("rows", KEYS, JsonSerde.of(Row.class)))
                 .toStream()
                 .to("flights", Produced.with(KEYS, JsonSerde.of(Row.class)));
         return builder.build();

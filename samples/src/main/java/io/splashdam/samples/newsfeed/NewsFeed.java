@@ -16,6 +16,7 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TableJoined;
 import io.splashdam.streams.serde.JsonSerde;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -43,18 +44,18 @@ public final class NewsFeed implements Sample {
         KStream<String, Event> events = builder.stream(EVENTS, Consumed.with(TEXT, EVENT));
         KTable<String, Posts> byAuthor = events.filter(
                         (post, event) -> !event.kind().equals("followed"))
-                .toTable(Materialized.with(TEXT, EVENT))
+                .toTable(Materialized.as("posts", TEXT, EVENT))
                 .filter((post, event) -> !event.kind().equals("deleted"))
                 .groupBy(
                         (post, event) -> KeyValue.pair(event.author(), Posts.of(post, event)),
                         Grouped.with(TEXT, POSTS))
-                .reduce(Posts::with, Posts::without);
+                .reduce(Posts::with, Posts::without, Materialized.as("posts-by-author"));
         events.filter((reader, event) -> event.kind().equals("followed"))
                 .selectKey((reader, event) -> reader + " follows " + event.author())
-                .toTable(Materialized.with(TEXT, EVENT))
-                .join(byAuthor, Event::author, (event, posts) -> posts, Materialized.with(TEXT, POSTS))
+                .toTable(Materialized.as("subscriptions", TEXT, EVENT))
+                .join(byAuthor, Event::author, (event, posts) -> posts, TableJoined.as("authors"), Materialized.as("subscribed-posts", TEXT, POSTS))
                 .groupBy((follows, posts) -> KeyValue.pair(follows.split(" ")[0], posts), Grouped.with(TEXT, POSTS))
-                .reduce(Posts::with, Posts::without)
+                .reduce(Posts::with, Posts::without, Materialized.as("feeds"))
                 .toStream()
                 .to(feeds, Produced.with(TEXT, POSTS));
         return builder.build();

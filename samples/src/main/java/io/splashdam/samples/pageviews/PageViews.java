@@ -12,6 +12,7 @@ import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
 import java.io.PrintStream;
@@ -39,7 +40,7 @@ public final class PageViews implements Sample {
                 .groupBy((user, page) -> page, Grouped.with(Serdes.String(), Serdes.String()))
                 .windowedBy(minutes)
                 .emitStrategy(EmitStrategy.onWindowClose())
-                .count()
+                .count(Materialized.as("views"))
                 .toStream()
                 .selectKey((page, views) -> Instant.ofEpochMilli(page.window().start()) + " " + page.key())
                 .to(VIEWS, Produced.with(Serdes.String(), Serdes.Long()));

@@ -49,7 +49,7 @@ public final class Payments implements Sample {
                     }
                 })
                 .groupByKey()
-                .reduce(Long::sum, Materialized.with(ACCOUNT, CENTS))
+                .reduce(Long::sum, Materialized.as("balances", ACCOUNT, CENTS))
                 .toStream()
                 .to(BALANCES, Produced.with(ACCOUNT, CENTS));
         return builder.build();

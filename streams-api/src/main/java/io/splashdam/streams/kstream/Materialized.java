@@ -100,6 +100,17 @@ public class Materialized<K, V, S extends StateStore> {
     }
 
     /**
+     * Specifies the name and the serdes, without the type arguments that {@code as(name).withKeySerde(…)} requires. Kafka
+     * Streams does not have this method.
+     *
+     * @throws TopologyException if the name is not valid for a topic
+     */
+    public static <K, V, S extends StateStore> Materialized<K, V, S> as(
+            String storeName, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        return Materialized.<K, V, S>as(storeName).withKeySerde(keySerde).withValueSerde(valueSerde);
+    }
+
+    /**
      * Specifies a key-value store. With a versioned store, joins see the value that was valid at
      * the timestamp of a record (KIP-914).
      */
