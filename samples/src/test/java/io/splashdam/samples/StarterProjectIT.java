@@ -55,7 +55,7 @@ class StarterProjectIT {
         } finally {
             maven.destroyForcibly();
         }
-        assertThat(Files.readString(log)).contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0", "BUILD SUCCESS");
+        assertThat(Files.readString(log)).contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0", "BUILD SUCCESS");
         assertThat(repository.resolve("io/splashdam/build"))
                 .as("artifacts that exist only in the source tree")
                 .doesNotExist();
