@@ -5,12 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.splashdam.streams.serde.JsonSerde;
 import java.nio.charset.StandardCharsets;
 
 /** Converts objects to JSON with Jackson. Objects that Jackson cannot convert are written as strings. */
 final class ResponseJson {
     private static final ObjectMapper MAPPER =
-            new ObjectMapper().findAndRegisterModules().disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+            JsonSerde.newMapper().findAndRegisterModules().disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
 
     private ResponseJson() {}
 

@@ -1,5 +1,11 @@
 package io.splashdam.streams.serde;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -11,10 +17,22 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts objects to JSON and back: {@code JsonSerde.of(Order.class)}. The application must depend on
- * {@code jackson-databind}. Invalid data causes a {@link SerializationException}. Thread-safe.
+ * Converts objects to JSON and back: {@code JsonSerde.of(Order.class)}. The classes of {@code java.time} are ISO 8601
+ * text. Unknown fields are ignored, and a missing field is null. Thread-safe.
+ *
+ * <p>JSON that would be read with a wrong or lost value causes a {@link SerializationException}:
+ *
+ * <ul>
+ *   <li>a primitive field that is missing or null
+ *   <li>a missing field together with an unknown one, because it may have been renamed. {@code @JsonAlias} reads the
+ *       old name, and {@code @JsonIgnoreProperties(ignoreUnknown = true)} accepts such objects
+ *   <li>a fraction for an integer, or a number for a boolean, an enum or a time
+ *   <li>a field that occurs twice, or text after the end of the value
+ * </ul>
  */
 public final class JsonSerde<T> implements CodecSerde<T> {
+    private static final ObjectMapper DEFAULT_MAPPER = newMapper();
+
     private final Class<T> type;
     private final ObjectReader reader;
     private final ObjectWriter writer;
@@ -25,14 +43,29 @@ public final class JsonSerde<T> implements CodecSerde<T> {
         this.writer = mapper.writerFor(type);
     }
 
-    /** Creates a serde with Jackson's default settings. */
+    /** Creates a serde with the rules that are described above. */
     public static <T> JsonSerde<T> of(Class<T> type) {
-        return of(type, new ObjectMapper());
+        return of(type, DEFAULT_MAPPER);
     }
 
-    /** Creates a serde with a mapper that the application has configured. */
+    /** Creates a serde with a mapper that the application has configured. Only the mapper's rules apply. */
     public static <T> JsonSerde<T> of(Class<T> type, ObjectMapper mapper) {
         return new JsonSerde<>(type, mapper);
+    }
+
+    /** Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. */
+    public static ObjectMapper newMapper() {
+        SimpleModule module = new SimpleModule("splashdam").setDeserializerModifier(new CheckedFields.Modifier());
+        IsoTimes.addTo(module);
+        ObjectMapper mapper = new ObjectMapper()
+                .registerModule(module)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+                .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        mapper.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
+        return mapper;
     }
 
     @Override
@@ -42,7 +75,7 @@ public final class JsonSerde<T> implements CodecSerde<T> {
             into.write(bytes, 0, bytes.length);
         } catch (JsonProcessingException e) {
             throw new SerializationException(
-                    "A " + type.getName() + " cannot be written as JSON: " + e.getOriginalMessage(), e);
+                    "A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
         }
     }
 
@@ -51,10 +84,21 @@ public final class JsonSerde<T> implements CodecSerde<T> {
         try {
             return reader.readValue(bytes, at, length);
         } catch (JsonProcessingException e) {
-            throw unreadable(e.getOriginalMessage(), e);
+            throw unreadable(reason(e), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
         }
+    }
+
+    /** Returns Jackson's message with the path of the field. */
+    private static String reason(JsonProcessingException failure) {
+        StringBuilder path = new StringBuilder();
+        if (failure instanceof JsonMappingException mapping) {
+            for (JsonMappingException.Reference step : mapping.getPath()) {
+                path.append('/').append(step.getFieldName() != null ? step.getFieldName() : step.getIndex());
+            }
+        }
+        return (path.isEmpty() ? "" : "at " + path + ": ") + failure.getOriginalMessage();
     }
 
     private SerializationException unreadable(@Nullable String reason, IOException cause) {
@@ -62,8 +106,9 @@ public final class JsonSerde<T> implements CodecSerde<T> {
                 "Expected the JSON of a " + type.getName() + ", but it cannot be read: " + reason, cause);
     }
 
+    /** Returns a text with the full name of the class, which is the same in every run. */
     @Override
     public String name() {
-        return "JSON of " + type.getSimpleName();
+        return "JSON of " + type.getName();
     }
 }

@@ -1,0 +1,207 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.util.NameTransformer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses a JSON object if ignoring its unknown fields could lose a value. That is the case if a primitive field is
+ * missing, or if one field is missing while another is unknown, as after a field has been renamed. Thread-safe.
+ */
+// A mapper's deserializers are never serialized.
+@SuppressWarnings("serial")
+final class CheckedFields extends DelegatingDeserializer {
+    /** The index of a name that the class knows, but does not read. */
+    private static final int IGNORED = -1;
+
+    private final BeanDescription bean;
+    private volatile @Nullable Fields fields;
+
+    private record Field(String name, boolean isRequired) {}
+
+    private record Fields(List<Field> all, Map<String, Integer> indexes, boolean expectsUnknown) {}
+
+    private CheckedFields(JsonDeserializer<?> plain, BeanDescription bean) {
+        super(plain);
+        this.bean = bean;
+    }
+
+    /** Adds the check to all classes that are read field by field. */
+    static final class Modifier extends BeanDeserializerModifier {
+        @Override
+        public JsonDeserializer<?> modifyDeserializer(
+                DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
+            boolean hasFields = plain instanceof BeanDeserializerBase base
+                    && !base.getValueInstantiator().canCreateUsingDelegate();
+            return hasFields ? new CheckedFields(plain, bean) : plain;
+        }
+    }
+
+    @Override
+    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+        return plain instanceof BeanDeserializerBase ? new CheckedFields(plain, bean) : plain;
+    }
+
+    /** The fields of a {@code JsonUnwrapped} object are mixed with those of its owner, so they cannot be checked. */
+    @Override
+    @SuppressWarnings("unchecked")
+    public JsonDeserializer<Object> unwrappingDeserializer(NameTransformer names) {
+        return (JsonDeserializer<Object>) _delegatee.unwrappingDeserializer(names);
+    }
+
+    @Override
+    public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        JsonToken first = in.currentToken();
+        // The object is already open if its first field has named its type.
+        if (first != JsonToken.START_OBJECT && first != JsonToken.FIELD_NAME && first != JsonToken.END_OBJECT) {
+            return super.deserialize(in, context);
+        }
+        Fields known = fields;
+        if (known == null) {
+            known = describe(context.getConfig());
+            fields = known;
+        }
+        return super.deserialize(new CheckingParser(in, known, context), context);
+    }
+
+    /** Must be called after Jackson has resolved the deserializer. Synchronized, because the description is lazy. */
+    private Fields describe(DeserializationConfig config) {
+        synchronized (bean) {
+            JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo());
+            Map<String, Integer> indexes = new HashMap<>();
+            bean.findProperties().forEach(property -> indexes.put(property.getName(), IGNORED));
+            bean.getIgnoredPropertyNames().forEach(name -> indexes.put(name, IGNORED));
+            if (ignored != null) {
+                ignored.getIgnored().forEach(name -> indexes.put(name, IGNORED));
+            }
+            List<Field> all = new ArrayList<>();
+            ((BeanDeserializerBase) _delegatee).properties().forEachRemaining(property -> {
+                if (!property.isIgnorable()) {
+                    indexes.put(property.getName(), all.size());
+                    property.findAliases(config).forEach(alias -> indexes.put(alias.getSimpleName(), all.size()));
+                    all.add(new Field(property.getName(), property.getType().isPrimitive() && !omitsDefault(property)));
+                }
+            });
+            boolean expectsUnknown =
+                    (ignored != null && ignored.getIgnoreUnknown()) || bean.findAnySetterAccessor() != null;
+            return new Fields(all, indexes, expectsUnknown);
+        }
+    }
+
+    /** Returns true if the field is not written when it is 0 or false. */
+    private boolean omitsDefault(SettableBeanProperty field) {
+        JsonInclude.Value inclusion = bean.findPropertyInclusion(JsonInclude.Value.empty());
+        for (BeanPropertyDefinition property : bean.findProperties()) {
+            if (property.getName().equals(field.getName())) {
+                inclusion = inclusion.withOverrides(property.findInclusion());
+            }
+        }
+        return inclusion.getValueInclusion() == JsonInclude.Include.NON_DEFAULT;
+    }
+
+    /** Notes the fields of one object while Jackson reads it, and checks them at its end, before it is created. */
+    private final class CheckingParser extends JsonParserDelegate {
+        private final Fields known;
+        private final DeserializationContext context;
+        private final boolean[] isPresent;
+        private @Nullable String unknown;
+        private int depth = 1;
+
+        CheckingParser(JsonParser in, Fields known, DeserializationContext context) throws IOException {
+            super(in);
+            this.known = known;
+            this.context = context;
+            this.isPresent = new boolean[known.all().size()];
+            if (!in.hasToken(JsonToken.START_OBJECT)) {
+                note(in.currentToken());
+            }
+        }
+
+        @Override
+        public @Nullable JsonToken nextToken() throws IOException {
+            JsonToken token = delegate.nextToken();
+            if (token != null) {
+                note(token);
+            }
+            return token;
+        }
+
+        @Override
+        public @Nullable JsonToken nextValue() throws IOException {
+            JsonToken token = nextToken();
+            return token == JsonToken.FIELD_NAME ? nextToken() : token;
+        }
+
+        @Override
+        public JsonParser skipChildren() throws IOException {
+            if (hasToken(JsonToken.START_OBJECT) || hasToken(JsonToken.START_ARRAY)) {
+                depth--;
+            }
+            return super.skipChildren();
+        }
+
+        private void note(JsonToken token) throws IOException {
+            if (token.isStructStart()) {
+                depth++;
+            } else if (token.isStructEnd()) {
+                if (--depth == 0) {
+                    checkMissing();
+                }
+            } else if (token == JsonToken.FIELD_NAME && depth == 1) {
+                noteField(currentName());
+            }
+        }
+
+        private void noteField(String name) throws IOException {
+            Integer index = known.indexes().get(name);
+            if (index == null) {
+                unknown = unknown == null ? name : unknown;
+            } else if (index != IGNORED) {
+                if (isPresent[index]) {
+                    refuse("the field " + known.all().get(index).name() + " occurs twice");
+                }
+                isPresent[index] = true;
+            }
+        }
+
+        private void checkMissing() throws IOException {
+            for (int i = 0; i < isPresent.length; i++) {
+                Field field = known.all().get(i);
+                if (isPresent[i]) {
+                    continue;
+                }
+                if (field.isRequired()) {
+                    refuse("the primitive field " + field.name() + " is missing; add @JsonAlias with its old name if it"
+                            + " was renamed, or use a class such as Long if it is optional");
+                }
+                if (unknown != null && !known.expectsUnknown()) {
+                    refuse("the field " + field.name() + " is missing while " + unknown + " is unknown; add @JsonAlias"
+                            + " with its old name if it was renamed, or @JsonIgnoreProperties(ignoreUnknown = true) to "
+                            + handledType().getSimpleName() + " if it is optional");
+                }
+            }
+        }
+
+        private void refuse(String reason) throws IOException {
+            context.reportInputMismatch(CheckedFields.this, "%s", reason);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.splashdam.streams.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.errors.SerializationException;
+import org.junit.jupiter.api.Test;
+
+/** Verifies that JSON is read with the values that were written, or refused. */
+class JsonSerdeTest {
+    record Sum(String place, long total) {}
+
+    record Renamed(@JsonAlias("place") String region, @JsonAlias("total") long amount) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Tolerant(String place, long total) {}
+
+    record Tree(String name, List<Tree> children, Sum sum, JsonNode extra, Map<String, Object> rest) {}
+
+    record Times(Instant at, OffsetDateTime offset, ZonedDateTime zoned, ZoneId zone, Map<LocalDate, Duration> days) {}
+
+    record Formatted(@JsonFormat(pattern = "dd.MM.yyyy") LocalDate day) {}
+
+    record Kinds(Boolean flag, DayOfWeek day, Instant at) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Computed(String name, String note) {
+        public boolean isValid() {
+            return true;
+        }
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Circle.class, name = "circle"))
+    interface Shape {}
+
+    record Circle(int radius, String colour) implements Shape {}
+
+    static final class Bean {
+        public int count;
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        public int rare;
+
+        @JsonIgnore
+        public int cached;
+    }
+
+    static final class Flat {
+        public String name = "";
+
+        @JsonUnwrapped
+        public Bean bean = new Bean();
+    }
+
+    @Test
+    void timesAreIsoTextWithTheirZones() {
+        // This local time occurs twice.
+        ZonedDateTime zoned = ZonedDateTime.parse("2026-10-25T02:30+01:00[Europe/Paris]");
+        Times times = new Times(
+                Instant.ofEpochSecond(1, 5),
+                zoned.toOffsetDateTime(),
+                zoned,
+                zoned.getZone(),
+                Map.of(zoned.toLocalDate(), Duration.ofMinutes(90)));
+
+        assertThat(write(Times.class, times))
+                .isEqualTo("{'at':'1970-01-01T00:00:01.000000005Z','offset':'2026-10-25T02:30:00+01:00',"
+                        + "'zoned':'2026-10-25T02:30:00+01:00[Europe/Paris]','zone':'Europe/Paris',"
+                        + "'days':{'2026-10-25':'PT1H30M'}}");
+        assertThat(read(Times.class, write(Times.class, times))).isEqualTo(times);
+        assertThatThrownBy(() -> write(Formatted.class, new Formatted(LocalDate.EPOCH)))
+                .hasMessageContaining("@JsonFormat requires");
+    }
+
+    @Test
+    void aFieldMayBeUnknownOrMissing() {
+        assertThat(read(Sum.class, "{'x':{'total':[1]},'place':'a','y':[{}],'total':2}")).isEqualTo(new Sum("a", 2));
+        assertThat(read(Sum.class, "{'total':2}").place()).isNull();
+        assertThat(read(Tolerant.class, "{'x':1,'total':2}").place()).isNull();
+    }
+
+    @Test
+    void aRenamedFieldIsRefusedUntilItHasAnAlias() {
+        refused(Sum.class, "{'place':'a','sum':2}", "the primitive field total is missing");
+        refused(Tolerant.class, "{'place':'a','sum':2}", "the primitive field total is missing");
+        refused(Sum.class, "{'town':'a','total':2}", "the field place is missing while town is unknown");
+        refused(Bean.class, "{'number':2,'rare':1}", "the primitive field count is missing");
+        refused(Tree.class, "{'children':[{'sum':{'place':'a'}}]}", "at /children/0/sum: the primitive field total");
+        refused(Shape.class, "{'type':'circle'}", "the primitive field radius is missing");
+        refused(Shape.class, "{'color':'red','type':'circle','radius':1}", "colour is missing while color is unknown");
+
+        assertThat(read(Renamed.class, "{'place':'a','total':2}")).isEqualTo(new Renamed("a", 2));
+    }
+
+    @Test
+    void valuesThatWouldChangeAreRefused() {
+        refused(Sum.class, "{'place':'a','total':2.5}", "at /total");
+        refused(Sum.class, "{'place':'a','total':null}", "at /total");
+        refused(Sum.class, "{'place':'a','total':''}", "at /total");
+        refused(Sum.class, "{'total':1,'total':2,'place':'a'}", "the field total occurs twice");
+        refused(Sum.class, "{'place':'a','total':2}{'place':'b','total':3}", "Trailing token");
+        refused(Kinds.class, "{'flag':2}", "at /flag");
+        refused(Kinds.class, "{'day':2}", "at /day");
+        refused(Kinds.class, "{'at':1767225600000}", "declare a number as long");
+        refused(Kinds.class, "{'at':'2026-01-01T00:00:00'}", "expected ISO 8601 text");
+    }
+
+    @Test
+    void whatWasWrittenCanBeRead() {
+        String tree = "{'name':'a','children':[{'name':'b','children':[],'sum':null,'extra':[{'name':1}],'rest':null}],"
+                + "'sum':{'place':null,'total':1},'extra':{'name':{}},'rest':{'name':[{'sum':1}]}}";
+
+        assertThat(write(Tree.class, read(Tree.class, tree))).isEqualTo(tree);
+        assertThat(read(Computed.class, "{'name':'a','valid':true}").name()).isEqualTo("a");
+        assertThat(read(Shape.class, "{'radius':1,'type':'circle','colour':'red'}")).isEqualTo(new Circle(1, "red"));
+        assertThat(read(Bean.class, write(Bean.class, new Bean())).rare).isZero();
+        assertThat(read(Flat.class, "{'name':'a','count':3}").bean.count).isEqualTo(3);
+    }
+
+    private static void refused(Class<?> type, String json, String reason) {
+        assertThatThrownBy(() -> read(type, json))
+                .isInstanceOf(SerializationException.class)
+                .hasMessageContainingAll(type.getName(), reason);
+    }
+
+    private static <T> T read(Class<T> type, String json) {
+        return JsonSerde.of(type).deserializer().deserialize("t", json.replace('\'', '"').getBytes(UTF_8));
+    }
+
+    private static <T> String write(Class<T> type, T value) {
+        return new String(JsonSerde.of(type).serializer().serialize("t", value), UTF_8).replace('"', '\'');
+    }
+}
