@@ -8,7 +8,6 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -124,7 +123,36 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
                 + " AND c.relkind IN ('r', 'p')"
                 + " AND t.typtype <> 'd'"
                 + " AND a.attnum > 0 AND NOT a.atthasdef AND a.attidentity = ''";
-        Set<String> names = new HashSet<>();
+        return Set.copyOf(names(connection, select));
+    }
+
+    /** Returns the names of the columns of the primary key. Empty if there is none. */
+    List<String> primaryKey(Connection connection) throws SQLException {
+        if (dialect == Dialect.POSTGRESQL) {
+            // This driver does not report the schema of a result's columns.
+            return names(
+                    connection,
+                    "SELECT a.attname FROM pg_constraint k JOIN pg_attribute a ON a.attrelid = k.conrelid"
+                            + " AND a.attnum = ANY (k.conkey) WHERE k.conrelid = CAST(? AS regclass) AND k.contype = 'p'");
+        }
+        List<String> names = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery("SELECT * FROM " + sql + " WHERE 1 = 0")) {
+            ResultSetMetaData described = none.getMetaData();
+            try (ResultSet keys = connection
+                    .getMetaData()
+                    .getPrimaryKeys(described.getCatalogName(1), described.getSchemaName(1), described.getTableName(1))) {
+                while (keys.next()) {
+                    names.add(keys.getString("COLUMN_NAME"));
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Runs a query of PostgreSQL's catalog, whose parameter is this table. */
+    private List<String> names(Connection connection, String select) throws SQLException {
+        List<String> names = new ArrayList<>();
         try (PreparedStatement statement = connection.prepareStatement(select)) {
             statement.setString(1, sql);
             try (ResultSet found = statement.executeQuery()) {

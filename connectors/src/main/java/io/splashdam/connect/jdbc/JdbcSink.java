@@ -10,16 +10,19 @@ import java.util.List;
  * stored in a table of the same database and updated in the same transaction.
  *
  * <pre>{@code
- * JdbcSink.into(Database.at("jdbc:postgresql://db/shop", "shop", password), "prices", List.of("item", "price"))
- *         .replacing("item")
+ * Database shop = Database.at("jdbc:postgresql://db/shop", "shop", password);
+ * JdbcSink.into(shop, "prices")
+ * JdbcSink.into(shop, "prices", List.of("item", "price")).replacing("item")
  * }</pre>
  *
  * If a field is absent, an existing row keeps the value of its column, and a new row gets the default. A null is
  * written as NULL, and an object or array as its JSON text.
  *
- * @param columns the columns to write, each from the field with its name
+ * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
+ *     all columns of the table are used, and a record with a field that has no column is rejected
  * @param keyColumns a record replaces the row with the same values in these columns. If there is exactly one, a record
- *     without a value deletes the row whose key is the record's key. If there are none, each record becomes a new row
+ *     without a value deletes the row whose key is the record's key. If there are none, each record becomes a new row.
+ *     If there are no {@code columns} either, a record with the fields of the table's primary key replaces its row
  * @param offsetTable is created if it does not exist
  */
 public record JdbcSink(
@@ -29,15 +32,17 @@ public record JdbcSink(
     public JdbcSink {
         columns = List.copyOf(columns);
         keyColumns = List.copyOf(keyColumns);
-        if (columns.isEmpty()) {
-            throw new IllegalArgumentException("columns: expected at least one column of " + table);
-        }
-        if (!columns.containsAll(keyColumns)) {
+        if (!columns.isEmpty() && !columns.containsAll(keyColumns)) {
             throw new IllegalArgumentException("key.columns=" + keyColumns + ": expected only columns of " + columns);
         }
     }
 
-    /** Returns a sink that inserts a new row for each record. */
+    /** Returns a sink that takes its columns and its key from the table. */
+    public static JdbcSink into(Database database, String table) {
+        return into(database, table, List.of());
+    }
+
+    /** Returns a sink that writes the given columns, and inserts a new row for each record. */
     public static JdbcSink into(Database database, String table, List<String> columns) {
         return new JdbcSink(database, table, columns, List.of(), "splashdam_offsets");
     }

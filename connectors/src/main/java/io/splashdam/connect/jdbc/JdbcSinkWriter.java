@@ -33,15 +33,11 @@ final class JdbcSinkWriter implements Sink {
         this.connection = connection;
         this.offsets = new SinkOffsets(sink, id, connection);
         DatabaseTable found = DatabaseTable.find(sink.database(), connection, sink.table());
-        List<SinkColumn> columns = new ArrayList<>();
-        for (String name : sink.columns()) {
-            columns.add(SinkColumn.of(found, name));
-        }
-        List<Integer> keys =
-                sink.keyColumns().stream().map(sink.columns()::indexOf).toList();
-        this.statements = new SinkStatements(found, columns, keys, found.columnsWithoutDefault(connection));
-        this.table = new TableWriter(connection, columns, RowKeys.of(connection, found, columns, keys));
-        this.rows = new JsonRow(sink.columns());
+        SinkLayout layout = SinkLayout.of(sink, found, connection);
+        this.statements = new SinkStatements(found, layout, found.columnsWithoutDefault(connection));
+        this.table = new TableWriter(
+                connection, layout.columns(), RowKeys.of(connection, found, layout.columns(), layout.keys()));
+        this.rows = new JsonRow(layout.fields(), sink.columns().isEmpty());
         connection.commit();
     }
 
@@ -111,7 +107,7 @@ final class JdbcSinkWriter implements Sink {
         if (key == null || delete == null) {
             throw new BadRowException("has no value, and a row can only be deleted if key.columns is a single column");
         }
-        @Nullable Object[] values = new Object[sink.columns().size()];
+        @Nullable Object[] values = rows.absent();
         values[delete.parameters().get(0)] = new String(key, StandardCharsets.UTF_8);
         return new RowChange(record, delete, values);
     }

@@ -43,17 +43,37 @@ final class JsonRow {
     private final List<String> fields;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Map<String, Integer> indexesInLowerCase = new HashMap<>();
+    private final Map<String, Integer> indexesWithoutUnderscores = new HashMap<>();
+    private final boolean isComplete;
 
-    JsonRow(List<String> fields) {
+    /** @param isComplete true to reject an object with other fields, instead of ignoring them */
+    JsonRow(List<String> fields, boolean isComplete) {
         this.fields = List.copyOf(fields);
+        this.isComplete = isComplete;
         for (int i = 0; i < fields.size(); i++) {
+            String lowerCase = fields.get(i).toLowerCase(Locale.ROOT);
             indexes.put(fields.get(i), i);
-            indexesInLowerCase.merge(fields.get(i).toLowerCase(Locale.ROOT), i, (first, second) -> -1);
+            indexesInLowerCase.merge(lowerCase, i, (first, second) -> -1);
+            indexesWithoutUnderscores.merge(withoutUnderscores(lowerCase), i, (first, second) -> -1);
         }
     }
 
+    /** Keeps a leading underscore, because {@code _id} is not {@code id}. */
+    private static String withoutUnderscores(String name) {
+        return (name.startsWith("_") ? "_" : "") + name.replace("_", "");
+    }
+
+    /** Returns the values of an object without fields. */
+    @Nullable
+    Object[] absent() {
+        @Nullable Object[] values = new Object[fields.size()];
+        Arrays.fill(values, ABSENT);
+        return values;
+    }
+
     /**
-     * Returns the value of each field. If there is no field with the exact name, one that differs only in case is used.
+     * Returns the value of each field. If there is no field with the exact name, one is used that differs only in case
+     * or in underscores, as {@code maxDepth} does from {@code max_depth}.
      *
      * @throws BadRowException if the value is not a JSON object, has none of the fields, or contains a string that is
      *     not valid Unicode
@@ -64,8 +84,7 @@ final class JsonRow {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadRowException(NO_OBJECT);
             }
-            @Nullable Object[] values = new Object[fields.size()];
-            Arrays.fill(values, ABSENT);
+            @Nullable Object[] values = absent();
             boolean isEmpty = true;
             while (in.nextToken() == JsonToken.FIELD_NAME) {
                 int index = index(in.currentName(), values);
@@ -77,6 +96,9 @@ final class JsonRow {
                     isEmpty = false;
                 }
             }
+            if (in.nextToken() != null) {
+                throw new BadRowException("the value has more text after its JSON object");
+            }
             if (isEmpty) {
                 throw new BadRowException("the value has none of the fields " + String.join(", ", fields));
             }
@@ -86,13 +108,23 @@ final class JsonRow {
         }
     }
 
-    private int index(String name, @Nullable Object[] values) {
+    /** Returns the index of a field, or -1 to ignore it. */
+    private int index(String name, @Nullable Object[] values) throws BadRowException {
         Integer exact = indexes.get(name);
-        if (exact != null) {
-            return exact;
+        int index = exact != null ? exact : similarIndex(name.toLowerCase(Locale.ROOT));
+        if (isComplete && index < 0) {
+            throw new BadRowException("the field " + name + " has no column among " + String.join(", ", fields)
+                    + "; add one to the table and start again, or set columns to those that are to be written");
         }
-        int index = indexesInLowerCase.getOrDefault(name.toLowerCase(Locale.ROOT), -1);
-        return index >= 0 && values[index] == ABSENT ? index : -1;
+        if (isComplete && values[index] != ABSENT) {
+            throw new BadRowException("the field " + name + " is the second one for the column " + fields.get(index));
+        }
+        return exact != null || (index >= 0 && values[index] == ABSENT) ? index : -1;
+    }
+
+    private int similarIndex(String lowerCase) {
+        Integer index = indexesInLowerCase.get(lowerCase);
+        return index != null ? index : indexesWithoutUnderscores.getOrDefault(withoutUnderscores(lowerCase), -1);
     }
 
     private static @Nullable Object value(JsonParser in, JsonToken token, byte[] object)

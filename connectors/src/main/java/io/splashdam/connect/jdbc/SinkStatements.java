@@ -21,6 +21,7 @@ final class SinkStatements {
     private final DatabaseTable databaseTable;
     private final List<SinkColumn> columns;
     private final List<Integer> keys;
+    private final boolean isKeyGiven;
     private final Set<String> withoutDefault;
     private final RowStatement complete;
     private final @Nullable RowStatement delete;
@@ -41,17 +42,16 @@ final class SinkStatements {
     /**
      * Creates the statements for a table.
      *
-     * @param keys indexes of the columns that identify a row; empty to insert a new row for each record
      * @param withoutDefault see {@link DatabaseTable#columnsWithoutDefault}
      */
-    SinkStatements(
-            DatabaseTable databaseTable, List<SinkColumn> columns, List<Integer> keys, Set<String> withoutDefault) {
+    SinkStatements(DatabaseTable databaseTable, SinkLayout layout, Set<String> withoutDefault) {
         this.databaseTable = databaseTable;
-        this.columns = List.copyOf(columns);
-        this.keys = List.copyOf(keys);
+        this.columns = layout.columns();
+        this.keys = layout.keys();
+        this.isKeyGiven = layout.isKeyGiven();
         this.withoutDefault = Set.copyOf(withoutDefault);
         this.complete = write(IntStream.range(0, columns.size()).boxed().toList());
-        this.delete = keys.size() == 1 ? delete(columns.get(keys.get(0))) : null;
+        this.delete = isKeyGiven && keys.size() == 1 ? delete(columns.get(keys.get(0))) : null;
     }
 
     /**
@@ -60,10 +60,11 @@ final class SinkStatements {
      * and are sent in the same batch.
      */
     RowStatement write(@Nullable Object[] values) throws BadRowException {
+        boolean isInsert = isInsert(values);
         int absent = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == JsonRow.ABSENT) {
-                if (keys.isEmpty()
+                if (isInsert
                         && withoutDefault.contains(columns.get(i).column().name())) {
                     values[i] = null;
                 } else {
@@ -80,13 +81,22 @@ final class SinkStatements {
                 present.add(i);
             }
         }
+        return incomplete.computeIfAbsent(present, this::write);
+    }
+
+    /** Returns true if the values become a new row, because they do not identify one. */
+    private boolean isInsert(@Nullable Object[] values) throws BadRowException {
         for (int key : keys) {
             if (values[key] == JsonRow.ABSENT) {
-                throw new BadRowException("the value has no field "
-                        + columns.get(key).column().name() + ", which belongs to the key of the row");
+                String name = columns.get(key).column().name();
+                // The database can provide the value of a primary key, for example from a sequence.
+                if (isKeyGiven || withoutDefault.contains(name)) {
+                    throw new BadRowException("the value has no field " + name + ", which belongs to the key of the row");
+                }
+                return true;
             }
         }
-        return incomplete.computeIfAbsent(present, this::write);
+        return keys.isEmpty();
     }
 
     private RowStatement write(List<Integer> present) {
@@ -94,7 +104,7 @@ final class SinkStatements {
         String insert = "INSERT" + start;
         String values = " VALUES (" + list(present, SinkColumn::parameter) + ")";
         String nothing = " SELECT " + names(present) + " FROM " + databaseTable.sql() + " WHERE 1 = 0";
-        if (keys.isEmpty()) {
+        if (keys.isEmpty() || !present.containsAll(keys)) {
             return new RowStatement(insert + values, present, null, List.of(), insert + nothing);
         }
         if (databaseTable.dialect() == Dialect.H2) {
@@ -140,7 +150,7 @@ final class SinkStatements {
                         column -> column.quoted() + " = VALUES(" + column.quoted() + ")");
     }
 
-    /** Returns the statement that deletes a row by its key, or null unless there is exactly one key column. */
+    /** Returns the statement that deletes a row by its key, or null unless exactly one key column is given. */
     @Nullable
     RowStatement delete() {
         return delete;

@@ -110,8 +110,8 @@ class PipelineConnectorsIT {
                 "sink.out.type=file;sink.out.directory=d | sink.out.topics is missing",
                 "sink.out.type=http;sink.out.topics=t;sink.out.url=x | sink.out.url=x: expected http://host/… or"
                         + " https://host/…",
-                "sink.out.type=jdbc;sink.out.topics=t;sink.out.url=jdbc:h2:mem:x;sink.out.table=t | sink.out.columns:"
-                        + " expected at least one column of t"
+                "sink.out.type=jdbc;sink.out.topics=t;sink.out.url=jdbc:h2:mem:x;sink.out.table=t;sink.out.columns=a;"
+                        + "sink.out.key.columns=b | sink.out.key.columns=[b]: expected only columns of [a]"
             })
     void whatMakesNoSenseIsOneLine(String lines, String message) {
         try (Splashdam splashdam = Splashdam.inMemory();
