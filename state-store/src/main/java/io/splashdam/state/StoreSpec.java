@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param type where the entries are kept
  * @param sourceTopic an input topic that serves as the changelog, and that the store does not write; null if the store
  *     has its own changelog or none
+ * @param storedName the name of the changelog and of the local files. It differs from {@code name} if the store continues
+ *     with the data of a store that had another name
  */
 public record StoreSpec(
         String name,
@@ -24,7 +26,8 @@ public record StoreSpec(
         StoreShape shape,
         Map<String, String> changelogConfig,
         StoreType type,
-        @Nullable String sourceTopic) {
+        @Nullable String sourceTopic,
+        String storedName) {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,200}");
 
     /** Creates the specification of a key-value store. */
@@ -39,14 +42,14 @@ public record StoreSpec(
 
     /** Returns a copy with another type. */
     public StoreSpec withType(StoreType chosen) {
-        return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen, sourceTopic);
+        return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen, sourceTopic, storedName);
     }
 
     /** Returns a copy whose values have headers. Versioned stores do not support them, and remain unchanged. */
     public StoreSpec withHeaders() {
         return shape.kind() == StoreShape.Kind.VERSIONED
                 ? this
-                : new StoreSpec(name, layout.withHeaders(), isLogged, shape, changelogConfig, type, sourceTopic);
+                : new StoreSpec(name, layout.withHeaders(), isLogged, shape, changelogConfig, type, sourceTopic, storedName);
     }
 
     /** Returns true if the value of a stored key has headers. The times that are stored beside the entries have none. */
@@ -64,12 +67,17 @@ public record StoreSpec(
             StoreShape shape,
             Map<String, String> changelogConfig,
             StoreType type) {
-        this(name, layout, isLogged, shape, changelogConfig, type, null);
+        this(name, layout, isLogged, shape, changelogConfig, type, null, name);
     }
 
     /** Returns a copy that is restored from an input topic. */
     public StoreSpec withSourceTopic(String topic) {
-        return new StoreSpec(name, layout, true, shape, Map.of(), type, topic);
+        return new StoreSpec(name, layout, true, shape, Map.of(), type, topic, storedName);
+    }
+
+    /** Returns a copy that keeps its data under another name. */
+    public StoreSpec withStoredName(String other) {
+        return new StoreSpec(name, layout, isLogged, shape, changelogConfig, type, sourceTopic, other);
     }
 
     /** Returns true if the store writes its changes to a topic of its own. */
@@ -79,25 +87,30 @@ public record StoreSpec(
 
     /** Returns a copy with other changelog settings. */
     public StoreSpec withChangelogConfig(Map<String, String> config) {
-        return new StoreSpec(name, layout, isLogged, shape, config, type);
+        return new StoreSpec(name, layout, isLogged, shape, config, type, null, storedName);
     }
 
     /** Returns a copy with or without a changelog. */
     public StoreSpec withLogging(boolean isToBeLogged) {
-        return new StoreSpec(name, layout, isToBeLogged, shape, isToBeLogged ? changelogConfig : Map.of(), type);
+        return new StoreSpec(name, layout, isToBeLogged, shape, isToBeLogged ? changelogConfig : Map.of(), type, null, storedName);
     }
 
     /** Validates the specification and copies the settings of the changelog. */
     public StoreSpec {
         changelogConfig = Map.copyOf(changelogConfig);
+        checkName(name);
+        checkName(storedName);
+        if (shape.isExpiring() && !layout.hasTimestamp()) {
+            throw new IllegalArgumentException("Expected values with timestamps in store " + name
+                    + ", because its entries have a time to live, but they have none");
+        }
+    }
+
+    private static void checkName(String name) {
         if (!NAME.matcher(name).matches() || name.equals(".") || name.equals("..") || name.startsWith("__")) {
             throw new IllegalArgumentException(
                     "Expected a store name of letters, digits, '.', '_' and '-', at most 200,"
                             + " not beginning with '__', but found '" + name + "'");
-        }
-        if (shape.isExpiring() && !layout.hasTimestamp()) {
-            throw new IllegalArgumentException("Expected values with timestamps in store " + name
-                    + ", because its entries have a time to live, but they have none");
         }
     }
 
@@ -107,7 +120,7 @@ public record StoreSpec(
      */
     public @Nullable StoreSpec expiry() {
         return shape.isExpiring()
-                ? new StoreSpec(name + "-expiry", ValueLayout.PLAIN, isLogged).withType(new StoreType.Companion(name))
+                ? new StoreSpec(name + "-expiry", ValueLayout.PLAIN, isLogged).withType(new StoreType.Companion(name)).withStoredName(storedName + "-expiry")
                 : null;
     }
 }

@@ -312,7 +312,7 @@ public class StreamsBuilder {
         Object chosen = settings == null ? null : settings.get(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG);
         topology.optimize(chosen == null ? Set.of() : StreamsConfig.verifyTopologyOptimizationConfigs((String) chosen));
         if (topology.requiresExplicitNames()) {
-            GeneratedNames.expectNone(graph.builder().graph());
+            GeneratedNames.expectNone(topology.snapshot());
         }
         return topology;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -149,7 +150,7 @@ public class TopologyTestDriver implements Closeable {
 
     private TopologyTestDriver(ProcessorTopology topology, AppSettings settings, long initialMs) {
         this(
-                topology,
+                checked(topology, settings),
                 new EngineConfig(
                                 settings.applicationId(),
                                 settings.serdes(),
@@ -159,6 +160,11 @@ public class TopologyTestDriver implements Closeable {
                         .withHandlers(settings.handlers()),
                 settings.timestampExtractor(),
                 initialMs);
+    }
+
+    private static ProcessorTopology checked(ProcessorTopology topology, AppSettings settings) {
+        StartChecks.checkNames(topology, settings);
+        return topology;
     }
 
     /**

@@ -55,6 +55,7 @@ class ArchitectureTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("http"),
             Set.of("engine.app", "engine.testing"),
+            Set.of("engine.changes"),
             Set.of("embedded", "engine.settings"),
             Set.of("engine.kafka"),
             Set.of("engine.runtime"),

@@ -38,7 +38,7 @@ final class ColumnFamilies {
             }
         }
         for (StoreSpec spec : specs) {
-            add(spec.name().getBytes(StandardCharsets.UTF_8), options);
+            add(spec.storedName().getBytes(StandardCharsets.UTF_8), options);
         }
     }
 

@@ -81,7 +81,7 @@ public final class RocksBackend implements StateBackend {
         this.positions = new long[specs.size()];
         this.inSyncMs = new long[specs.size()];
         for (int i = 0; i < families.length; i++) {
-            String name = specs.get(i).name();
+            String name = specs.get(i).storedName();
             families[i] = opened.handle(name.getBytes(StandardCharsets.UTF_8));
             positionKeys[i] = (POSITION_PREFIX + name).getBytes(StandardCharsets.UTF_8);
             byte[] stored = database.get(meta, positionKeys[i]);
@@ -130,7 +130,7 @@ public final class RocksBackend implements StateBackend {
                 // A companion has no name that the application knows.
                 specs.stream()
                         .filter(spec -> !(spec.type() instanceof StoreType.Companion))
-                        .forEach(spec -> options.tune(spec.name(), tuning.get()));
+                        .forEach(spec -> options.tune(spec.storedName(), tuning.get()));
             }
             Files.createDirectories(directory);
             DatabaseFailure.checkNotDamaged(directory);
@@ -181,7 +181,7 @@ public final class RocksBackend implements StateBackend {
     /** Checks the formats of the existing stores, and records those of new ones. */
     private void checkStoreFormats(List<StoreFormat> formats) throws RocksDBException {
         for (int i = 0; i < families.length; i++) {
-            byte[] key = (FORMAT_PREFIX + specs.get(i).name()).getBytes(StandardCharsets.UTF_8);
+            byte[] key = (FORMAT_PREFIX + specs.get(i).storedName()).getBytes(StandardCharsets.UTF_8);
             byte[] stored = database.get(meta, key);
             byte[] expected = formats.get(i).toText().getBytes(StandardCharsets.UTF_8);
             if (stored != null) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.state.RawStore;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
@@ -111,6 +112,8 @@ public final class AppThreads {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
         resolveTopics(Map.of());
+        ChangeCheck changes = new ChangeCheck(topology, config, logClient);
+        changes.verify();
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {
@@ -120,6 +123,7 @@ public final class AppThreads {
         if (!topology.repartitions().isEmpty()) {
             opened.storeExchange(exchange());
         }
+        changes.record(context.clock().millis());
         TopicWatch watch = new TopicWatch(topology, config, logClient, exchange(), this::usePlan);
         topicWatch = watch;
         if (isInGroup) {

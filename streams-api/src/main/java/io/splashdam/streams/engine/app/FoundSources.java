@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.runtime.StartFailure;
@@ -96,6 +97,6 @@ public final class FoundSources {
     /** What the application has made itself; a pattern for everything does not mean that. */
     private boolean isOwn(String topic) {
         return topic.startsWith(applicationId + "-")
-                && (topic.endsWith("-changelog") || topic.endsWith("-repartition"));
+                && (topic.endsWith("-changelog") || topic.endsWith("-repartition") || topic.equals(StoreDefinitions.topic(applicationId)));
     }
 }

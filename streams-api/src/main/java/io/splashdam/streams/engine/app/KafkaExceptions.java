@@ -47,7 +47,7 @@ public final class KafkaExceptions {
             case MISCONFIGURED_INTERNAL_TOPIC -> new MisconfiguredInternalTopicException(message);
             case LOCKED_STATE_DIRECTORY -> new LockException(message);
             case UNUSABLE_STATE_DIRECTORY -> new ProcessorStateException(message);
-            case OTHER -> failure;
+            case CHANGED_STATE, OTHER -> failure;
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
@@ -74,7 +75,8 @@ public final class Lifecycle {
             throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
         }
         this.context = context;
-        this.topology = TableFormats.apply(topology, context.settings().given());
+        this.topology = StateNames.of(context.settings()).applyTo(TableFormats.apply(topology, context.settings().given()));
+        StartChecks.checkNames(this.topology, context.settings());
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);

@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.errors.TopologyException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.runtime.EngineConfig;
 import io.splashdam.streams.engine.runtime.LogClient;
@@ -15,7 +19,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks the topics that an application requires, before anything is opened. */
-final class StartChecks {
+public final class StartChecks {
+    private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
+
     /** The maximum length of a topic name. */
     private static final int MAX_TOPIC_CHARACTERS = 249;
 
@@ -43,6 +49,24 @@ final class StartChecks {
             for (StoreSpec store : part.stores()) {
                 checkChangelog(config.applicationId(), store);
             }
+        }
+    }
+
+    /**
+     * Implements {@code ensure.explicit.internal.resource.naming} for a topology whose builder did not get the settings.
+     *
+     * @throws TopologyException if a name is generated. Kafka Streams starts such a topology, so its replacement warns
+     */
+    public static void checkNames(ProcessorTopology topology, AppSettings config) {
+        try {
+            if (config.isOn("ensure.explicit.internal.resource.naming")) {
+                GeneratedNames.expectNone(topology);
+            }
+        } catch (TopologyException e) {
+            if (!Profile.isKafkaStreams()) {
+                throw e;
+            }
+            log.warn("Application {}: {}", config.applicationId(), e.getMessage());
         }
     }
 
@@ -93,7 +117,7 @@ final class StartChecks {
 
     private static void checkChangelog(String applicationId, StoreSpec store) {
         int characters =
-                EngineConfig.changelogTopic(applicationId, store.name()).length();
+                EngineConfig.changelogTopic(applicationId, store.storedName()).length();
         if (store.isLogged() && characters > MAX_TOPIC_CHARACTERS) {
             throw new StartFailure("The changelog of store " + store.name() + " would have a name of " + characters
                     + " characters, but a topic name has at most " + MAX_TOPIC_CHARACTERS

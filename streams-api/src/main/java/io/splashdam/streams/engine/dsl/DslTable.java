@@ -303,7 +303,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
                 .addStore(
                         new StoreSpec(kept, ValueLayout.PLAIN, buffer.isLogged())
                                 .withChangelogConfig(buffer.changelogConfig()),
-                        new StoreSerdes(keySerde, valueSerde));
+                        StoreSerdes.ofBuffer(keySerde, valueSerde));
         // Kafka Streams passes the windowed keys to the default serde, and most serdes fail with them.
         boolean wrapsDefault = keySerde == null && !Profile.isKafkaStreams();
         Function<OperatorContext, AggregateStore> held = context -> new AggregateStore(

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import java.util.TreeSet;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.StreamsConfig;
@@ -172,8 +173,10 @@ public final class Graph {
         if (source.watermarks() == null) {
             return source.name();
         }
-        String name = newName("KSTREAM-WATERMARKS-");
-        String store = name + "-store";
+        // No number is used up, so that adding watermarks renames no other store.
+        String name = source.name() + "-watermarks";
+        String input = String.join(",", new TreeSet<>(source.topicsOrPattern()));
+        String store = "watermarks-" + Integer.toHexString(input.hashCode());
         builder.addStore(
                 new StoreSpec(store, ValueLayout.PLAIN, true), new StoreSerdes(Serdes.String(), Serdes.Long()));
         builder.add(new ProcessorNode(name, List.of(source.name()), WatermarkSource.of(store), List.of(store)));
@@ -201,7 +204,7 @@ public final class Graph {
     void addHolding(String name, String parent, Held<?, ?> held, Function<String, OperatorFactory> operator) {
         String store = name + "-store";
         builder.addStore(
-                new StoreSpec(store, ValueLayout.PLAIN, true), new StoreSerdes(held.keySerde(), held.valueSerde()));
+                new StoreSpec(store, ValueLayout.PLAIN, true), StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
         builder.add(new ProcessorNode(name, List.of(parent), operator.apply(store), List.of(store)));
     }
 

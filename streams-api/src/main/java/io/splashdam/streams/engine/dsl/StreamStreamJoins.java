@@ -215,7 +215,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
                                 .withType(StoreTypes.ofDsl(
                                         supplier, how.storeType(), suppliers -> suppliers.windowStore(params)))
                                 .withChangelogConfig(changelogConfig),
-                        new StoreSerdes(keys, values));
+                        new StoreSerdes(keys, values).withWindows("join of " + windows.beforeMs() + " ms before and " + windows.afterMs() + " ms after", windows.gracePeriodMs()));
         return new JoinBuffer.Side(name, keys, values);
     }
 
@@ -243,7 +243,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
                         new StoreSpec(name + "-store", ValueLayout.PLAIN, how.isLogged())
                                 .withType(new StoreType.Companion(left.store()))
                                 .withChangelogConfig(how.changelogConfig()),
-                        new StoreSerdes(keys, left.valueSerde()));
+                        StoreSerdes.ofBuffer(keys, left.valueSerde()));
         return name + "-store";
     }
 

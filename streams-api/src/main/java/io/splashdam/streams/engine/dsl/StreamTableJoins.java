@@ -51,7 +51,7 @@ final class StreamTableJoins {
             graph.builder()
                     .addStore(
                             new StoreSpec(buffer, ValueLayout.PLAIN, true),
-                            new StoreSerdes(held.keySerde(), held.valueSerde()));
+                            StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
             operator = GraceBuffer.of(held, operator);
             stores.add(0, buffer);
         }

@@ -65,9 +65,12 @@ sealed interface WindowCut {
             return new StoreSpec(name, ValueLayout.TIMESTAMPED, true, StoreShape.window(retentionMs, false));
         }
 
+        /** Describes the windows apart from their grace period. */
+        String description();
+
         @Override
         default StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values) {
-            return new StoreSerdes(keys, values, sizeMs());
+            return new StoreSerdes(keys, values, sizeMs()).withWindows(description(), openMs());
         }
 
         @Override
@@ -91,6 +94,16 @@ sealed interface WindowCut {
         @Override
         public long sizeMs() {
             return windows.size();
+        }
+
+        @Override
+        public String description() {
+            if (windows instanceof TimeWindows time) {
+                return time.size() + " ms" + (time.advanceMs() == time.size() ? "" : " every " + time.advanceMs() + " ms");
+            }
+            return windows instanceof UnlimitedWindows unlimited
+                    ? "unlimited from " + unlimited.startMs()
+                    : "custom of " + windows.size() + " ms";
         }
 
         @Override
@@ -145,6 +158,11 @@ sealed interface WindowCut {
         }
 
         @Override
+        public String description() {
+            return "sliding of " + sizeMs() + " ms";
+        }
+
+        @Override
         public long openMs() {
             return windows.gracePeriodMs();
         }
@@ -190,7 +208,7 @@ sealed interface WindowCut {
 
         @Override
         public StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values) {
-            return new StoreSerdes(keys, values);
+            return new StoreSerdes(keys, values).withWindows("sessions with a gap of " + windows.inactivityGap() + " ms", windows.gracePeriodMs());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
@@ -109,6 +110,8 @@ public final class Field {
         if (object == null && reader != null) {
             try {
                 object = reader.deserialize(bytes, at, length);
+            } catch (UnreadableState e) {
+                throw e;
             } catch (Exception e) {
                 throw new UnreadableRecord(reader, length, e);
             }
@@ -121,7 +124,8 @@ public final class Field {
 
     /** Returns true if the field has bytes that {@code wanted} would write in the same way. */
     public boolean hasBytes(Codec<?> wanted) {
-        return codec == wanted || wanted.equals(codec);
+        Codec<?> own = codec;
+        return own == wanted || (own != null && wanted.format().equals(own.format()));
     }
 
     /**

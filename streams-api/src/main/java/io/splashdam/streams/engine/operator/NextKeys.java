@@ -17,7 +17,7 @@ public record NextKeys(RecordBatch batch, int from, int to, Codec<?> codec, bool
      * never read ahead, because it would notice.
      */
     public boolean areKeysOf(RawStore store, Codec<?> storeCodec) {
-        return storeCodec.equals(codec) && store.external() == null;
+        return storeCodec.format().equals(codec.format()) && store.external() == null;
     }
 
     /** Loads the entries of these keys with one lookup, if they {@linkplain #areKeysOf are keys of} the store. */

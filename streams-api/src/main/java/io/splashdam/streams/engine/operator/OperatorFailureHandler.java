@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public interface OperatorFailureHandler {
         return cause instanceof ClassCastException
                 || cause instanceof SerdeMismatch
                 || cause instanceof UnreadableRecord
+                || cause instanceof UnreadableState
                 || cause instanceof StateException;
     }
 

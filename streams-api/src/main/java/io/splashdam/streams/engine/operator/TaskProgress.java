@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import java.util.function.UnaryOperator;
 import io.splashdam.streams.engine.time.CombinedWatermark;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +19,7 @@ public final class TaskProgress {
     public static final long NONE = -1;
 
     private final @Nullable CombinedWatermark watermarks;
+    private final UnaryOperator<String> storedNames;
     private final Map<String, Long> emittedMs = new TreeMap<>();
     private final OperatorTimes operatorTimes = new OperatorTimes();
     private final Map<String, long[]> droppedByNode = new HashMap<>();
@@ -32,8 +34,10 @@ public final class TaskProgress {
      * Creates the state of a task that has not processed any records.
      *
      * @param watermarks the inputs of the task's watermark; null if time advances with the timestamps of the records
+     * @param storedNames returns the name under which a store keeps its data
      */
-    public TaskProgress(@Nullable CombinedWatermark watermarks) {
+    public TaskProgress(@Nullable CombinedWatermark watermarks, UnaryOperator<String> storedNames) {
+        this.storedNames = storedNames;
         this.watermarks = watermarks;
     }
 
@@ -100,14 +104,19 @@ public final class TaskProgress {
     /**
      * Makes the stream time of an operator survive restarts. Has no effect with watermarks, which the stores keep.
      *
-     * @param name identifies the time within the task, usually by the operator's store
+     * @param store the operator's store, which identifies the time also in a changed topology
      * @param read returns the time in milliseconds, or {@link #NONE}
      * @param resume advances the time; called after the stores have been restored, and before the first record
      */
-    public void keepTime(String name, LongSupplier read, LongConsumer resume) {
+    public void keepTime(String store, LongSupplier read, LongConsumer resume) {
         if (watermarks == null) {
-            operatorTimes.keep(name, read, resume);
+            operatorTimes.keep(storedName(store), read, resume);
         }
+    }
+
+    /** Returns the name under which a store keeps its data. */
+    public String storedName(String store) {
+        return storedNames.apply(store);
     }
 
     /** Returns the times that {@link #keepTime} has added. */
@@ -120,7 +129,7 @@ public final class TaskProgress {
         return hasCommitMetadata;
     }
 
-    /** Returns the modifiable times up to which aggregations have forwarded final results, by store. */
+    /** Returns the modifiable times up to which aggregations have forwarded final results, by stored name. */
     public Map<String, Long> emittedMs() {
         return emittedMs;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.state.StateStores;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.OperatorTimes;
 import io.splashdam.streams.engine.operator.TaskProgress;
@@ -13,6 +14,11 @@ import java.util.TreeMap;
 /**
  * Keeps the stream times of the tasks behind a repartitioning in memory, and of their operators, across restarts. These
  * tasks have no offsets, so each of them uses the metadata of one input of the engine (ADR 50).
+ *
+ * <pre>
+ *   &#64;HASH_PARTITION   the time of a task, by its first store or else its topic: ids of tasks change with the topology
+ *   &#64;PARTITION~HASH   the time of an operator, by its store
+ * </pre>
  *
  * <p>Owned by the stream thread.
  */
@@ -30,8 +36,18 @@ final class DownstreamTimes {
         long nextOffset;
     }
 
-    void add(Task task) {
-        tasks.put(PREFIX + task.id(), task);
+    /** Adds a task that reads this repartition topic. */
+    void add(Task task, String topic) {
+        StateStores stores = task.stores();
+        String owner = stores == null
+                ? topic
+                : stores.all().stream().map(store -> store.spec().storedName()).sorted().findFirst().orElse(topic);
+        String hash = Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX);
+        tasks.put(PREFIX + hash + "_" + task.id().partition(), task);
+    }
+
+    private static String ownerOfOperators(Task task) {
+        return PREFIX + task.id().partition();
     }
 
     /** Passes the times in the metadata of an offset to their tasks, and returns the rest of it. */
@@ -39,13 +55,15 @@ final class DownstreamTimes {
         Map<String, Long> ofStores = new TreeMap<>();
         committed.emittedMs().forEach((name, timeMs) -> {
             int operatorAt = name.indexOf(OperatorTimes.PREFIX);
-            Task task = tasks.get(operatorAt < 0 ? name : name.substring(0, operatorAt));
-            if (task != null && operatorAt < 0) {
-                task.resumeStreamTime(timeMs);
-            } else if (task != null) {
-                task.operatorTimes().resume(name.substring(operatorAt), timeMs);
-            } else if (!name.startsWith(PREFIX)) {
+            Task task = tasks.get(name);
+            if (!name.startsWith(PREFIX)) {
                 ofStores.put(name, timeMs);
+            } else if (task != null) {
+                task.resumeStreamTime(timeMs);
+            } else if (operatorAt >= 0) {
+                tasks.values().stream()
+                        .filter(each -> ownerOfOperators(each).equals(name.substring(0, operatorAt)))
+                        .forEach(each -> each.operatorTimes().resume(name.substring(operatorAt), timeMs));
             }
         });
         return new CommitMetadata(committed.partitionTimeMs(), ofStores);
@@ -71,7 +89,7 @@ final class DownstreamTimes {
             carrier.tasks.forEach((name, task) -> {
                 if (task.streamTimeMs() != TaskProgress.NONE) {
                     timesMs.put(name, task.streamTimeMs());
-                    task.operatorTimes().addTo(timesMs, name);
+                    task.operatorTimes().addTo(timesMs, ownerOfOperators(task));
                 }
             });
             if (!timesMs.equals(carrier.timesMs)) {

@@ -112,11 +112,6 @@ public record EngineConfig(
         return NumericSetting.number(key, serdes.appConfigs().get(key), byDefault);
     }
 
-    /** Returns the name of a store's changelog. */
-    public String changelogTopic(String store) {
-        return changelogTopic(applicationId, store);
-    }
-
     /** Returns the topic from which a store is restored. */
     public String changelogTopic(StoreSpec store) {
         return changelogTopic(applicationId, store);
@@ -124,7 +119,7 @@ public record EngineConfig(
 
     /** Returns the topic from which a store of the given application is restored. */
     public static String changelogTopic(String applicationId, StoreSpec store) {
-        return Objects.requireNonNullElseGet(store.sourceTopic(), () -> changelogTopic(applicationId, store.name()));
+        return Objects.requireNonNullElseGet(store.sourceTopic(), () -> changelogTopic(applicationId, store.storedName()));
     }
 
     /** Returns the name of the changelog of a store in the given application. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.errors.StreamsException;
@@ -31,6 +32,9 @@ public final class ProcessingFailure extends StreamsException {
         Throwable cause = failure.getCause();
         if (cause instanceof LogAccessFailure || cause instanceof CommitFailure) {
             return (RuntimeException) cause;
+        }
+        if (cause instanceof UnreadableState) {
+            return new ProcessingFailure(String.valueOf(cause.getMessage()), cause);
         }
         String hint = cause instanceof ClassCastException
                 ? " (is the serde of this operator's key or value the right one?)"

@@ -13,6 +13,8 @@ public final class StartFailure extends StreamsException {
         MISSING_SOURCE_TOPIC,
         INVALID_TOPOLOGY,
         MISCONFIGURED_INTERNAL_TOPIC,
+        /** The topology does not match the state that earlier runs have left. */
+        CHANGED_STATE,
         LOCKED_STATE_DIRECTORY,
         UNUSABLE_STATE_DIRECTORY,
         OTHER

@@ -56,7 +56,7 @@ final class TaskStores {
     void createChangelogs(SubTopology part) {
         int tasks = taskPlan.partitions().getOrDefault(part.id(), 0);
         part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> {
-            String topic = config.changelogTopic(store.name());
+            String topic = config.changelogTopic(store);
             Map<String, String> topicConfig =
                     ChangelogSettings.of(store, config.additionalWindowRetentionMs(), opener.changelogSettings());
             // The restoration depends on this value, so the default of the log is not used.
@@ -86,7 +86,11 @@ final class TaskStores {
                 task,
                 config.serdes(),
                 config.metrics(),
-                config::changelogTopic,
+                store -> part.stores().stream()
+                        .filter(spec -> spec.name().equals(store))
+                        .map(config::changelogTopic)
+                        .findFirst()
+                        .orElseGet(() -> EngineConfig.changelogTopic(config.applicationId(), store)),
                 opener,
                 isWiped ? StoreEnvironment.Recovery.WIPE : StoreEnvironment.Recovery.REPLAY);
         StateStores stores =

@@ -94,7 +94,7 @@ final class TaskWiring {
                 config.isCaching(),
                 config.exchange() == Exchange.LOCAL ? localPartitions : null,
                 this::logTopic,
-                config::changelogTopic,
+                store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
                 nowMs,
@@ -111,7 +111,7 @@ final class TaskWiring {
         List<LocalPartition> local = localPartitions.of(topic);
         if (local != null && partition < local.size()) {
             local.get(partition).setReader(task.source(topic));
-            downstreamTimes.add(task);
+            downstreamTimes.add(task, topic);
         } else if (local == null && partition < logClient.partitionCount(logTopic(topic))) {
             TopicPartition read = new TopicPartition(logTopic(topic), partition);
             queues.put(read, new InputQueue(read, task, task.source(topic), spareBatches));

@@ -49,6 +49,11 @@ public interface Codec<T> {
         return null;
     }
 
+    /** Returns the codec that decides about the bytes, if this one only wraps it. */
+    default Codec<T> format() {
+        return this;
+    }
+
     /** Returns the name for error messages. */
     default String name() {
         return getClass().getSimpleName();

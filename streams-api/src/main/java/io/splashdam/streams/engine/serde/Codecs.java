@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.serde;
 
+import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import io.splashdam.streams.kstream.SessionWindowedDeserializer;
 import io.splashdam.streams.kstream.SessionWindowedSerializer;
 import io.splashdam.streams.kstream.TimeWindowedDeserializer;
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 // A serde and its codec have the same type argument.
 @SuppressWarnings("unchecked")
 public final class Codecs {
+    private static final Pattern UNSTABLE_NAME = Pattern.compile("\\$([0-9$]|Proxy|Mockito)");
+
     private Codecs() {}
 
     /** Returns a codec for the records of a source or a sink. It must be used by one thread only. */
@@ -35,6 +40,18 @@ public final class Codecs {
         return hasHeaders ? new HeadersCodec<>(forStore(serde, topic)) : forStore(serde, topic);
     }
 
+    /** Returns a codec of a store that throws {@link UnreadableState} with this label if it cannot read an entry. */
+    public static Codec<?> reporting(Codec<?> codec, String store) {
+        if (codec instanceof HeadersCodec<?> values) {
+            return new HeadersCodec<>(reporting(values.inner(), store), values.current());
+        }
+        if (codec instanceof WindowedCodec<?> windowed) {
+            return new WindowedCodec<>(reporting(windowed.inner(), store), windowed.sizeMs());
+        }
+        // Any bytes are a string, and the most common keys need no further call.
+        return StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store);
+    }
+
     /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
     public static Codec<?> withCurrentHeaders(Codec<?> codec, Supplier<Headers> current) {
         if (codec instanceof HeadersCodec<?> values) {
@@ -42,6 +59,9 @@ public final class Codecs {
         }
         if (codec instanceof WindowedCodec<?> windowed) {
             return new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.sizeMs());
+        }
+        if (codec instanceof StateCodec<?> state) {
+            return new StateCodec<>(withCurrentHeaders(state.format(), current), state.store());
         }
         return codec instanceof StoreCodec<?> calling
                 ? new StoreCodec<>(calling.serde(), calling.topic(), current)
@@ -114,6 +134,30 @@ public final class Codecs {
     /** Returns the name of the format of a standard serde, such as "long". Null if nothing is known about it. */
     public static @Nullable String format(Serde<?> serde) {
         return StandardCodecs.format(forStore(serde, ""));
+    }
+
+    /** Returns a text that identifies the class of a serde, and is the same in every run and in both artifacts. */
+    public static String identity(Serde<?> serde) {
+        return identity(forStore(serde, ""));
+    }
+
+    private static String identity(Codec<?> codec) {
+        if (codec instanceof WindowedCodec<?> windowed) {
+            String windows = windowed.sizeMs() == WindowedCodec.SESSIONS ? "sessions" : windowed.sizeMs() + " ms";
+            return identity(windowed.inner()) + " in windows of " + windows;
+        }
+        if (!(codec instanceof StoreCodec<?> calling)) {
+            return codec.name();
+        }
+        // The names of lambdas, proxies and anonymous classes depend on the run or on the compiler.
+        return Stream.of(calling.serde().deserializer(), calling.serde())
+                .filter(Objects::nonNull)
+                .map(Object::getClass)
+                .filter(type -> type != Serdes.WrapperSerde.class && type != ConfiguredSerde.class)
+                .map(Class::getName)
+                .filter(name -> !UNSTABLE_NAME.matcher(name).find())
+                .findFirst()
+                .orElse("an anonymous class");
     }
 
     /** Returns the number of bytes that follow the key if the serde writes windowed keys, and otherwise 0. */

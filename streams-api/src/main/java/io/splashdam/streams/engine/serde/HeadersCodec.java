@@ -74,6 +74,11 @@ public record HeadersCodec<T>(Codec<T> inner, Supplier<Headers> current) impleme
     }
 
     @Override
+    public Codec<T> format() {
+        return inner instanceof StateCodec ? new HeadersCodec<>(inner.format(), current) : this;
+    }
+
+    @Override
     public String name() {
         return inner.name();
     }

@@ -66,6 +66,11 @@ record WindowedCodec<T>(Codec<T> inner, long sizeMs) implements Codec<Windowed<T
     }
 
     @Override
+    public Codec<Windowed<T>> format() {
+        return inner instanceof StateCodec ? new WindowedCodec<>(inner.format(), sizeMs) : this;
+    }
+
+    @Override
     public boolean usesHeaders() {
         return inner.usesHeaders();
     }

@@ -169,6 +169,11 @@ public final class AppSettings {
         return (String) Objects.requireNonNull(values.get(key), key);
     }
 
+    /** Returns a defined setting of the type {@code LIST}. */
+    public List<String> list(String key) {
+        return ((List<?>) Objects.requireNonNull(values.get(key), key)).stream().map(String::valueOf).toList();
+    }
+
     public String applicationId() {
         return text("application.id");
     }

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.settings;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.rocksdb.RocksMemory;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidString;
@@ -22,11 +23,20 @@ final class OwnSettings extends SettingTable {
                 .means("How records are repartitioned. `local` (the default if embedded) does it in memory, and"
                         + " allows one active instance. `topic` (the default on a cluster) uses repartition topics, and"
                         + " lets any number of instances share the tasks. It cannot be changed later.");
+        define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
+                .means("What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"
+                        + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
+        define("state.changes.accept", Type.LIST, "")
+                .means("Confirms that stores start empty, are given up, or keep their data despite a change. A refused"
+                        + " start prints the entries.");
         define("state.flush.interval.ms", Type.LONG, 30_000L, atLeast(1))
                 .means("How often stores are written to disk. After a crash, only later changes are replayed.");
         define("state.memory", Type.LONG, RocksMemory.DEFAULT_BYTES, atLeast(1 << 20))
                 .means("The memory of RocksDB for all stores of the process. The first application that opens a"
                         + " store determines it.");
+        define("state.names", Type.LIST, "")
+                .means("Entries `NEW=OLD`, which let a store or repartition topic continue with the data that has"
+                        + " another name. A refused start proposes them.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
 

@@ -92,7 +92,7 @@ public final class TaskBuilder {
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
         this.partition = partition;
         this.taskProgress = new TaskProgress(
-                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null);
+                WatermarkedSubTopologies.of(topology).contains(part.id()) ? new CombinedWatermark() : null, topology::storedName);
         this.policy = new FailurePolicy(
                 new TaskId(part.id(), partition),
                 topology::nodeLabel,
@@ -453,16 +453,16 @@ public final class TaskBuilder {
 
         @Override
         public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.forStore(
-                    environment.serdes().key(user(topology, node.name()), chosen), topology.storeTopic(applicationId(), store));
+            return Codecs.reporting(Codecs.forStore(
+                    environment.serdes().key(user(topology, node.name()), chosen), topology.storeTopic(applicationId(), store)), topology.storeLabel(store));
         }
 
         @Override
         public Codec<?> valueCodec(String store, @Nullable Serde<?> chosen) {
-            return Codecs.forStoreValues(
+            return Codecs.reporting(Codecs.forStoreValues(
                     environment.serdes().value(user(topology, node.name()), chosen),
                     topology.storeTopic(applicationId(), store),
-                    topology.hasHeaders(store));
+                    topology.hasHeaders(store)), topology.storeLabel(store));
         }
 
         @Override

@@ -61,6 +61,11 @@ public class ProcessorTopology {
         return new ProcessorTopology(graph().withStores(change));
     }
 
+    /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */
+    public final ProcessorTopology withRepartitionNames(UnaryOperator<String> rename) {
+        return new ProcessorTopology(graph().withRepartitionNames(rename));
+    }
+
     /** Returns the connectors that must run together with this topology. */
     public final List<ConnectorRef> connectors() {
         return graph().connectors();
@@ -206,7 +211,13 @@ public class ProcessorTopology {
     public final String changelogTopic(String applicationId, String store) {
         StoreSpec spec = graph().stores().get(store);
         String input = spec == null ? null : spec.sourceTopic();
-        return input != null ? input : applicationId + "-" + store + "-changelog";
+        return input != null ? input : applicationId + "-" + storedName(store) + "-changelog";
+    }
+
+    /** Returns the name under which a store keeps its data. An unknown name is returned as it is. */
+    public final String storedName(String store) {
+        StoreSpec spec = graph().stores().get(store);
+        return spec == null ? store : spec.storedName();
     }
 
     /** Returns the specification of a store or global store, if a node uses one with this name. */

@@ -36,4 +36,8 @@ public record SinkNode(
     public SinkNode {
         parents = List.copyOf(parents);
     }
+
+    SinkNode withTopic(String other) {
+        return new SinkNode(name, parents, other, keySerde, valueSerde, partitioner, topicExtractor);
+    }
 }

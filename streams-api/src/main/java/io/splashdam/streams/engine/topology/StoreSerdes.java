@@ -4,15 +4,39 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the serdes of a store's keys and values.
+ * Holds the serdes of a store's keys and values, and what else gives its entries their meaning.
  *
  * @param key serde of the keys; null for the application's default
  * @param value serde of the values; null for the application's default
  * @param windowSizeMs size of the windows of a window store in milliseconds; 0 for other stores
+ * @param windows describes how the DSL assigns records to windows; empty for other stores. It is compared between runs
+ * @param graceMs the grace period of these windows in milliseconds
+ * @param isBuffer true if the store only holds records until they are forwarded
  */
-public record StoreSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value, long windowSizeMs) {
+public record StoreSerdes(
+        @Nullable Serde<?> key,
+        @Nullable Serde<?> value,
+        long windowSizeMs,
+        String windows,
+        long graceMs,
+        boolean isBuffer) {
     /** Creates the serdes of a store without windows. */
     public StoreSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value) {
         this(key, value, 0);
+    }
+
+    /** Creates the serdes of a store whose windows have this size in milliseconds. */
+    public StoreSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value, long windowSizeMs) {
+        this(key, value, windowSizeMs, "", 0, false);
+    }
+
+    /** Returns the serdes of a store that holds records until they are forwarded. */
+    public static StoreSerdes ofBuffer(@Nullable Serde<?> key, @Nullable Serde<?> value) {
+        return new StoreSerdes(key, value, 0, "", 0, true);
+    }
+
+    /** Returns a copy with the description of the windows, and their grace period in milliseconds. */
+    public StoreSerdes withWindows(String description, long gracePeriodMs) {
+        return new StoreSerdes(key, value, windowSizeMs, description, gracePeriodMs, isBuffer);
     }
 }

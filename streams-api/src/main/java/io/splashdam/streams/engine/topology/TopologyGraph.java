@@ -80,18 +80,32 @@ public record TopologyGraph(
 
     /** Returns a copy in which {@code change} has replaced the sources that tasks read. */
     TopologyGraph withSources(UnaryOperator<SourceNode> change) {
+        return withNodes(node -> node instanceof SourceNode source ? change.apply(source) : node, repartitions);
+    }
+
+    TopologyGraph withRepartitionNames(UnaryOperator<String> rename) {
+        Map<String, Repartition> renamed = new LinkedHashMap<>();
+        for (Repartition each : repartitions.values()) {
+            String topic = rename.apply(each.topic());
+            renamed.put(topic, new Repartition(topic, each.partitions(), each.hasChangeValues()));
+        }
+        UnaryOperator<String> topics = topic -> repartitions.containsKey(topic) ? rename.apply(topic) : topic;
+        return withNodes(
+                node -> node instanceof SourceNode source
+                        ? source.withTopics(source.topics().stream().map(topics).toList())
+                        : node instanceof SinkNode sink ? sink.withTopic(topics.apply(sink.topic())) : node,
+                renamed);
+    }
+
+    private TopologyGraph withNodes(UnaryOperator<TopologyNode> change, Map<String, Repartition> topics) {
         Map<String, TopologyNode> changed = new LinkedHashMap<>(nodes);
         List<SubTopology> parts = new ArrayList<>();
         for (SubTopology part : subTopologies) {
-            part.sources().forEach(source -> changed.put(source.name(), change.apply(source)));
-            parts.add(new SubTopology(
-                    part.id(),
-                    part.nodes().stream()
-                            .map(topologyNode -> changed.getOrDefault(topologyNode.name(), topologyNode))
-                            .toList(),
-                    part.stores()));
+            List<TopologyNode> ofPart = part.nodes().stream().map(change).toList();
+            ofPart.forEach(node -> changed.put(node.name(), node));
+            parts.add(new SubTopology(part.id(), ofPart, part.stores()));
         }
-        return new TopologyGraph(changed, stores, storeSerdes, repartitions, joined, parts, globals, connectors, callSites);
+        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, parts, globals, connectors, callSites);
     }
 
     TopologyGraph merged() {

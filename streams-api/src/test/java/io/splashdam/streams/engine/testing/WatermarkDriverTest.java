@@ -179,8 +179,8 @@ class WatermarkDriverTest {
     void nodeStandsInTheDescription() {
         builder.stream("a", CONSUMED).to("out");
         assertThat(builder.build().describe().toString())
-                .contains("Processor: KSTREAM-WATERMARKS-0000000001"
-                        + " (stores: [KSTREAM-WATERMARKS-0000000001-store])");
+                .contains("Processor: KSTREAM-SOURCE-0000000000-watermarks"
+                        + " (stores: [watermarks-61])");
     }
 
     @Test

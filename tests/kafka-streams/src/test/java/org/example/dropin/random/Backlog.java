@@ -1,5 +1,6 @@
 package org.example.dropin.random;
 
+import java.util.HashSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,8 +56,13 @@ public final class Backlog {
 
     /** Generates the topology and the input. */
     public Backlog(long seed) {
+        this(seed, Restart.NONE);
+    }
+
+    Backlog(long seed, Restart restart) {
         choices = new Choices(seed);
         parts = new Parts(choices, KEYS, true);
+        parts.restart = restart;
         topology = parts.topology();
         generateInput();
     }
@@ -107,6 +113,25 @@ public final class Backlog {
     /** Returns the records that must be in the topics before the start. */
     public List<Entry> input() {
         return input;
+    }
+
+    /** Returns the first half of the input. Tasks process it in the same order as they do if the rest is there too. */
+    public List<Entry> firstHalf() {
+        long middleMs = input.get(input.size() / 2).timestampMs();
+        Set<String> ended = new HashSet<>();
+        List<Entry> half = new ArrayList<>();
+        for (Entry entry : input) {
+            if (entry.timestampMs() >= middleMs) {
+                ended.add(entry.topic() + entry.partition());
+            } else if (!ended.contains(entry.topic() + entry.partition())) {
+                half.add(entry);
+            }
+        }
+        return half;
+    }
+
+    int streamCount() {
+        return parts.streamCount();
     }
 
     /** Returns the topics that tasks read, with the names that repartition topics have on the broker. */

@@ -2,6 +2,13 @@ package org.example.dropin.random;
 
 import static org.awaitility.Awaitility.await;
 
+import java.util.HashMap;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.splashdam.streams.engine.runtime.StartFailure;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import java.time.Duration;
@@ -78,8 +85,44 @@ public final class BacklogRuns {
         public static Map<String, List<String>> embedded(
                 long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker) {
             Backlog backlog = new Backlog(seed);
+            Map<String, List<String>> results = run(backlog, settings, isConsumed, broker);
+            results.putAll(backlog.calls());
+            return results;
+        }
+
+        /**
+         * Runs the topology twice, and then with some more filters. If that start is refused, it is repeated with the
+         * names that the message proposes. Returns the stores, and the key {@code refused} in this case.
+         *
+         * @param addInput called before the changed topology starts
+         */
+        public static Map<String, List<String>> changed(
+                long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker, Runnable addInput) {
+            Map<Integer, Set<String>> memories = new ConcurrentHashMap<>();
+            Backlog original = new Backlog(seed, new Restart(memories, 0, 0));
+            run(original, settings, isConsumed, broker);
+            run(original, settings, isConsumed, broker);
+            addInput.run();
+            SplittableRandom random = new SplittableRandom(seed);
+            Backlog changed = new Backlog(seed, new Restart(memories, random.nextInt(Math.max(1, original.streamCount())), 1 + random.nextInt(8)));
+            try {
+                return run(changed, settings, isConsumed, broker);
+            } catch (StartFailure e) {
+                Matcher proposal = Pattern.compile("and set state\\.names=(\\S+)").matcher(e.getMessage());
+                if (!proposal.find()) {
+                    throw e;
+                }
+                Map<String, String> fixed = new HashMap<>(settings);
+                fixed.put("state.names", proposal.group(1));
+                Map<String, List<String>> results = run(changed, fixed, isConsumed, broker);
+                results.put("refused", List.of());
+                return results;
+            }
+        }
+
+        private static Map<String, List<String>> run(
+                Backlog backlog, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker) {
             var topology = (io.splashdam.streams.Topology) (Object) backlog.topology;
-            Map<String, List<String>> results;
             try (var app =
                     new io.splashdam.streams.KafkaStreams(topology, backlog.settings(settings), Embedded.on(broker))) {
                 CompletableFuture<Void> failure = new CompletableFuture<>();
@@ -90,10 +133,8 @@ public final class BacklogRuns {
                         () -> app.state() == io.splashdam.streams.KafkaStreams.State.RUNNING
                                 && isConsumed.getAsBoolean(),
                         failure);
-                results = backlog.stores(name -> view(app, name));
+                return backlog.stores(name -> view(app, name));
             }
-            results.putAll(backlog.calls());
-            return results;
         }
 
         private static Object view(io.splashdam.streams.KafkaStreams app, String store) {

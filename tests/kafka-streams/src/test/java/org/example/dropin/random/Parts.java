@@ -66,6 +66,9 @@ final class Parts {
     /** The stores whose contents are compared. */
     final List<String> stores = new ArrayList<>();
 
+    /** Set before the topology is generated. */
+    Restart restart = Restart.NONE;
+
     private final boolean hasOwnSerdes;
     private final List<KStream<String, String>> streams = new ArrayList<>();
     private final List<KTable<String, String>> tables = new ArrayList<>();
@@ -157,7 +160,7 @@ final class Parts {
     KStream<String, String> stream(Defined least) {
         KStream<String, String> stream = existing(streams, least, 6, "stream");
         if (stream == null) {
-            stream = builder.stream(input(), Consumed.with(serde(), serde()).withName(choices.nameOrNull("source")));
+            stream = changed(builder.stream(input(), Consumed.with(serde(), serde()).withName(choices.nameOrNull("source"))));
             KStream<String, String> source = stream;
             recordCalls(() -> source);
             add(streams, stream, "stream", Defined.ORDER);
@@ -252,7 +255,15 @@ final class Parts {
     }
 
     void add(KStream<String, String> stream) {
-        add(streams, stream, "stream", ofStep);
+        add(streams, changed(stream), "stream", ofStep);
+    }
+
+    private KStream<String, String> changed(KStream<String, String> stream) {
+        return restart.change(streams.size(), stream);
+    }
+
+    int streamCount() {
+        return streams.size();
     }
 
     /** Adds a stream whose keys have changed, or which has been read from another topic. */
@@ -374,7 +385,7 @@ final class Parts {
         if (choices.option(4, "no cache")) {
             withoutCache(store);
         }
-        return choices.option(8, "no changelog") ? store.withLoggingDisabled() : store;
+        return choices.option(8, "no changelog") && !restart.isPlanned() ? store.withLoggingDisabled() : store;
     }
 
     <V, S extends StateStore> Materialized<String, V, S> withoutCache(Materialized<String, V, S> store) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KeyValue;
@@ -69,7 +68,7 @@ record StreamSteps(Parts parts, Choices choices, Functions functions) {
 
     /** Drops repetitions with a set that one operator reads and the next one fills. */
     private void distinct() {
-        Set<String> seen = ConcurrentHashMap.newKeySet();
+        Set<String> seen = parts.restart.memory(parts.streamCount());
         parts.add(parts.stream(Defined.ORDER)
                 .filter((key, value) -> key != null && !seen.contains(key + Functions.hash(value, 0, 10)))
                 .peek((key, value) -> seen.add(key + Functions.hash(value, 0, 10))));

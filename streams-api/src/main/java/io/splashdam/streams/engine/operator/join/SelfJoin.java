@@ -45,7 +45,7 @@ public final class SelfJoin implements Operator {
         this.keySerde = context.keyCodec(side.store(), side.keySerde());
         this.valueSerde = context.valueCodec(side.store(), side.valueSerde());
         store.keepIndex(windows.size());
-        taskProgress.keepTime(context.name(), () -> streamTimeMs, ms -> streamTimeMs = Math.max(streamTimeMs, ms));
+        taskProgress.keepTime(side.store(), () -> streamTimeMs, ms -> streamTimeMs = Math.max(streamTimeMs, ms));
     }
 
     /** Returns a factory for an operator that reads the store of {@code side}. */

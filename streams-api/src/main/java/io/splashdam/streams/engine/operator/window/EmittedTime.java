@@ -23,7 +23,7 @@ final class EmittedTime {
 
     EmittedTime(TaskProgress progress, String store, LongSupplier readStored, LongConsumer writeStored) {
         this.progress = progress;
-        this.store = store;
+        this.store = progress.storedName(store);
         this.readStored = readStored;
         this.writeStored = writeStored;
     }

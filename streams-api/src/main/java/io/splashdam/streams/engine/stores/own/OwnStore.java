@@ -36,7 +36,7 @@ final class OwnStore implements ExternalStore, DirectStore {
     OwnStore(StoreSpec spec, StoreEnvironment environment) {
         this.spec = spec;
         this.environment = environment;
-        this.files = new OwnStoreFiles(environment, spec.name());
+        this.files = new OwnStoreFiles(environment, spec.storedName());
         this.changelog = new TopicPartition(
                 environment.topic().apply(spec.name()), environment.task().partition());
         open();

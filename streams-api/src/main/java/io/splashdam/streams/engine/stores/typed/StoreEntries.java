@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.stores.typed;
 
+import io.splashdam.streams.engine.serde.UnreadableState;
+import java.util.function.Function;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.processor.StateStoreContext;
@@ -103,7 +105,15 @@ public final class StoreEntries<K, V> {
     }
 
     K key(Bytes raw) {
-        return serdes().keyFrom(raw.get());
+        return read(serdes()::keyFrom, raw.get());
+    }
+
+    private <T> T read(Function<byte[], T> deserializer, byte[] raw) {
+        try {
+            return deserializer.apply(raw);
+        } catch (Exception e) {
+            throw new UnreadableState(store.name(), e);
+        }
     }
 
     Windowed<K> windowed(Windowed<Bytes> raw) {
@@ -128,7 +138,7 @@ public final class StoreEntries<K, V> {
         if (stored == null || raw == null) {
             return null;
         }
-        Object plain = serdes().valueFrom(raw);
+        Object plain = read(serdes()::valueFrom, raw);
         return (V)
                 (showsTimestamps
                         ? ValueAndTimestamp.make(plain, storesTimestamps ? StoredValues.timestampMs(stored) : -1)

@@ -29,12 +29,18 @@ final class BacklogBroker implements AutoCloseable {
     final Splashdam splashdam = Splashdam.inMemory();
     private final LocalClient client = splashdam.client();
     private final Set<String> consumedTopics;
+    private final int batchRecords;
 
-    /** Creates the topics, and writes the input in batches of {@code batchRecords}. */
-    BacklogBroker(Backlog backlog, int batchRecords) {
-        consumedTopics = backlog.consumedTopics();
+    /** Creates the topics, and writes some of the input in batches of {@code batchRecords}. */
+    BacklogBroker(Backlog backlog, List<Entry> input, int batchRecords) {
+        this.consumedTopics = backlog.consumedTopics();
+        this.batchRecords = batchRecords;
         backlog.topics().forEach(topic -> client.createTopic(topic, Backlog.PARTITIONS, Map.of("retention.ms", "-1")));
-        backlog.input().stream()
+        write(input);
+    }
+
+    void write(List<Entry> input) {
+        input.stream()
                 .collect(Collectors.groupingBy(entry -> new TopicPartition(entry.topic(), entry.partition())))
                 .forEach((partition, entries) -> {
                     for (int from = 0; from < entries.size(); from += batchRecords) {
@@ -71,7 +77,7 @@ final class BacklogBroker implements AutoCloseable {
                 boolean hasOpenTransaction = client.highWatermark(name, partition) > client.endOffset(name, partition);
                 // Only markers of transactions may follow the committed offset.
                 if (hasOpenTransaction
-                        || (consumedTopics.contains(name)
+                        || ((consumedTopics.contains(name) || name.matches(".*-(repartition|topic)"))
                                 && !read(name, partition, offset, 1).isEmpty())) {
                     return false;
                 }

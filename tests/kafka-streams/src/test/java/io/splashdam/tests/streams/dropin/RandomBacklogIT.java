@@ -2,6 +2,8 @@ package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import io.splashdam.broker.Splashdam;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * their stores with those of Kafka Streams, as far as it defines them. {@link RandomTopologiesIT} does the same in
  * the test drivers.
  *
- * <p>{@code -Drandom.first=N} sets the first seed and {@code -Drandom.seeds=N} their number.
+ * <p>{@code -Drandom.first=N} sets the first seed and {@code -Drandom.seeds=N} their number. {@code
+ * -Drandom.modes=CHANGED} selects one way to run them.
  */
 class RandomBacklogIT {
     /** A run mostly waits for rebalances, fetches and commits. */
@@ -55,9 +58,15 @@ class RandomBacklogIT {
             "commit.interval.ms", "20",
             "poll.ms", "20");
 
+    private static final List<Mode> MODES = Stream.of(Mode.values())
+            .filter(mode -> mode != Mode.APACHE && mode.name().matches(System.getProperty("random.modes", ".*")))
+            .toList();
+
     private final URLClassLoader relocated;
     private final ClassLoader ownApi = new OwnApiLoader();
     private final Set<Long> invalidSeeds = new ConcurrentSkipListSet<>();
+
+    private final Set<Long> refusedSeeds = new ConcurrentSkipListSet<>();
 
     @TempDir
     Path state;
@@ -67,7 +76,10 @@ class RandomBacklogIT {
         APACHE,
         RELOCATED_OVER_TCP,
         EMBEDDED_WITH_TOPICS,
-        EMBEDDED_WITH_LOCAL_EXCHANGE
+        EMBEDDED_WITH_LOCAL_EXCHANGE,
+
+        /** Embedded, with either exchange. In the middle of the input, it is restarted with further operators. */
+        CHANGED
     }
 
     RandomBacklogIT() throws Exception {
@@ -112,7 +124,7 @@ class RandomBacklogIT {
             threads.shutdown();
         }
 
-        System.out.println(count + " seeds from " + first + "; Kafka Streams rejects " + invalidSeeds);
+        System.out.println(count + " seeds from " + first + "; Kafka Streams rejects " + invalidSeeds + "; " + refusedSeeds.size() + " changed topologies needed state.names");
         assertThat(failed)
                 .as("the seeds that differ; to repeat one: " + command("SEED"))
                 .isEmpty();
@@ -136,11 +148,12 @@ class RandomBacklogIT {
         }
         List<Mode> failed = new ArrayList<>();
         StringBuilder report = new StringBuilder();
-        for (Mode mode :
-                List.of(Mode.RELOCATED_OVER_TCP, Mode.EMBEDDED_WITH_TOPICS, Mode.EMBEDDED_WITH_LOCAL_EXCHANGE)) {
+        for (Mode mode : MODES) {
             String difference;
             try {
-                difference = difference(expected, run(mode, seed, backlog));
+                Map<String, List<String>> compared = new TreeMap<>(expected);
+                compared.keySet().removeIf(name -> mode == Mode.CHANGED && name.startsWith("calls"));
+                difference = difference(compared, run(mode, seed, backlog));
             } catch (Exception e) {
                 difference = stackTrace(e);
             }
@@ -177,7 +190,8 @@ class RandomBacklogIT {
         Path directory = state.resolve(seed + "-" + mode);
         Map<String, String> settings = new HashMap<>(settings(mode, seed));
         settings.put("state.dir", directory.toString());
-        try (BacklogBroker broker = new BacklogBroker(backlog, seed % 2 == 0 ? 10 : 5000)) {
+        List<Backlog.Entry> first = mode == Mode.CHANGED ? backlog.firstHalf() : backlog.input();
+        try (BacklogBroker broker = new BacklogBroker(backlog, first, seed % 2 == 0 ? 10 : 5000)) {
             BooleanSupplier isConsumed = broker::isConsumed;
             Map<String, List<String>> results;
             if (mode == Mode.APACHE || mode == Mode.RELOCATED_OVER_TCP) {
@@ -187,6 +201,15 @@ class RandomBacklogIT {
                 Method overTcp = loader.loadClass(BacklogRuns.class.getName())
                         .getMethod("overTcp", long.class, Map.class, BooleanSupplier.class);
                 results = invoke(overTcp, seed, settings, isConsumed);
+            } else if (mode == Mode.CHANGED) {
+                Set<Backlog.Entry> written = Set.copyOf(first);
+                Runnable addInput = () -> broker.write(backlog.input().stream().filter(entry -> !written.contains(entry)).toList());
+                Method changed = ownApi.loadClass(BacklogRuns.InProcess.class.getName())
+                        .getMethod("changed", long.class, Map.class, BooleanSupplier.class, Splashdam.class, Runnable.class);
+                results = invoke(changed, seed, settings, isConsumed, broker.splashdam, addInput);
+                if (results.remove("refused") != null) {
+                    refusedSeeds.add(seed);
+                }
             } else {
                 Method embedded = ownApi.loadClass(BacklogRuns.InProcess.class.getName())
                         .getMethod("embedded", long.class, Map.class, BooleanSupplier.class, Splashdam.class);
@@ -211,6 +234,8 @@ class RandomBacklogIT {
         if (mode == Mode.EMBEDDED_WITH_LOCAL_EXCHANGE) {
             settings.put("exchange", "local");
             settings.put("num.stream.threads", random.nextBoolean() ? "1" : "4");
+        } else if (mode == Mode.CHANGED) {
+            settings.put("exchange", random.nextBoolean() ? "local" : "topic");
         } else if (mode == Mode.EMBEDDED_WITH_TOPICS) {
             settings.put("exchange", "topic");
         } else if (random.nextBoolean()) {

@@ -1,0 +1,115 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.streams.engine.dsl.GeneratedNames;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what a start does with each store and repartition topic, if they keep their data under the given names. */
+record Comparison(DeclaredState declared, StoredState stored, StateNames names) {
+
+    List<StateChange> changes() {
+        Set<String> used = storedNames(declared, names);
+        return Stream.of(
+                        declared.stores().stream().map(this::ofStore),
+                        stored.stores().stream().filter(store -> !used.contains(store)).map(this::ofUnusedStore),
+                        declared.repartitions().stream().flatMap(this::ofRepartition),
+                        stored.usedRepartitions().stream().filter(topic -> !used.contains(topic)).map(this::ofUnusedRepartition))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    /** Returns the names under which the stores and repartition topics of a topology keep their data. */
+    static Set<String> storedNames(DeclaredState declared, StateNames names) {
+        return Stream.concat(declared.stores().stream().map(DeclaredState.Store::name), declared.repartitions().stream())
+                .map(names::storedName)
+                .collect(Collectors.toSet());
+    }
+
+    private StateChange ofStore(DeclaredState.Store store) {
+        String storedName = names.storedName(store.name());
+        StoreDefinition before = stored.definition(storedName);
+        boolean isFromInput = store.has(StoreDefinition.CHANGELOG, StoreDefinition.INPUT);
+        boolean hasChangelog = stored.changelogs().contains(storedName);
+        List<String> changes = before.isKnown() ? store.definition().changesSince(before, GeneratedNames.isGenerated(store.name())) : List.of();
+        boolean isSame = changes.isEmpty() && !before.isGivenUp();
+        boolean isPresent = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN) ? hasChangelog : before.isKnown();
+        if (isFromInput || (isSame && isPresent)) {
+            return change(store, StateChange.Outcome.KEPT, "", "");
+        }
+        if (!isSame && stored.hasData(storedName)) {
+            return ofChangedStore(store, before, changes);
+        }
+        // The first start may have ended before it has created this changelog.
+        Set<String> inputs = isSame && before.isKnown() ? store.committedWith() : store.inputs();
+        boolean lacksRecords = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN)
+                && !store.has(StoreDefinition.KIND, StoreDefinition.BUFFER)
+                && inputs.stream().anyMatch(stored.isProcessed());
+        return change(store, StateChange.Outcome.NEW, lacksRecords ? "would start empty, without the records that have been processed" : "", store.name());
+    }
+
+    private StateChange ofChangedStore(DeclaredState.Store store, StoreDefinition before, List<String> changes) {
+        String problem = changes.isEmpty()
+                ? "would continue with the data of a store that was given up earlier"
+                : "has data of another definition: it has changed its " + String.join(", and its ", changes);
+        // The hash limits the confirmation to this change, so that it does no harm if it stays in the settings.
+        String confirmation = "%s@%04x".formatted(store.name(), problem.hashCode() & 0xffff);
+        boolean isUsable = !before.isKnown() || store.definition().hasStructureOf(before);
+        return change(store, StateChange.Outcome.CHANGED, problem, isUsable ? confirmation : "");
+    }
+
+    private static StateChange change(DeclaredState.Store store, StateChange.Outcome outcome, String problem, String confirmation) {
+        return new StateChange(store.name(), "store " + store.label(), outcome, problem, confirmation);
+    }
+
+    private StateChange ofUnusedStore(String store) {
+        StoreDefinition definition = stored.definition(store);
+        boolean isBuffer = definition.get(StoreDefinition.KIND).equals(StoreDefinition.BUFFER);
+        String problem = "";
+        DeclaredState.Store twin = keptTwin(store);
+        if (twin != null) {
+            problem = "is no longer in the topology, or has become " + twin.label() + ", which has the same definition";
+        } else if ((isBuffer || GeneratedNames.isGenerated(store)) && stored.hasData(store)) {
+            problem = isBuffer ? "is no longer in the topology, and may hold records that were never forwarded" : "is no longer in the topology";
+        }
+        return new StateChange(store, "store " + store, StateChange.Outcome.GIVEN_UP, problem, store);
+    }
+
+    /** Removing the first of two equal operators gives its name and its data to the second. */
+    private DeclaredState.@Nullable Store keptTwin(String unused) {
+        StoreDefinition definition = stored.definition(unused);
+        return declared.stores().stream()
+                .filter(store -> GeneratedNames.isGenerated(unused) && !names.stored().containsKey(store.name()))
+                .filter(store -> GeneratedNames.withoutNumber(store.name()).equals(GeneratedNames.withoutNumber(unused)))
+                .filter(store -> !definition.isKnown() || definition.signature().equals(store.definition().signature()))
+                .filter(store -> ofStore(store).outcome() == StateChange.Outcome.KEPT && stored.hasData(store.name()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A repartition topic is state only as far as it has unread records. */
+    private Stream<StateChange> ofRepartition(String topic) {
+        String storedName = names.storedName(topic);
+        if (!stored.repartitions().contains(storedName)) {
+            return Stream.empty();
+        }
+        boolean mayBeOfAnother = stored.definition(storedName).isGivenUp()
+                || (Pairing.isNumberedByItself(topic) && !names.stored().containsKey(topic) && haveNumbersChanged());
+        return Stream.of(mayBeOfAnother && stored.hasUnread().test(storedName)
+                ? new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.CHANGED, "has unread records that may be those of another operator", topic)
+                : new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.KEPT, "", ""));
+    }
+
+    private boolean haveNumbersChanged() {
+        Function<Stream<String>, Set<String>> numbered = topics -> topics.filter(Pairing::isNumberedByItself).collect(Collectors.toSet());
+        return !numbered.apply(stored.usedRepartitions().stream()).equals(numbered.apply(declared.repartitions().stream().map(names::storedName)));
+    }
+
+    private StateChange ofUnusedRepartition(String topic) {
+        String problem = stored.hasUnread().test(topic) ? "is no longer in the topology, but has unread records" : "";
+        return new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.GIVEN_UP, problem, topic);
+    }
+}

@@ -1,0 +1,151 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.stores.StoreTypes;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.topology.CallSite;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the state that a topology has. Global stores, watermarks and the indexes of expiring entries are left out,
+ * because they are derived from topics or from other stores.
+ *
+ * @param stores in the order in which the topology has added them
+ * @param repartitions the names of the repartition topics in the topology, before {@code state.names}
+ */
+record DeclaredState(List<Store> stores, List<String> repartitions) {
+    static final String EXPIRY = "-expiry";
+
+    /**
+     * Describes a store.
+     *
+     * @param call the call that has added it, such as {@code count (Pages.java:30)}
+     * @param inputs the topics in the log whose records reach the store, also through repartition topics
+     * @param committedWith those topics whose offsets are committed together with its changes
+     */
+    record Store(String name, String call, StoreDefinition definition, Set<String> inputs, Set<String> committedWith) {
+        String label() {
+            return call.isEmpty() ? name : name + " of " + call;
+        }
+
+        boolean has(String field, String value) {
+            return definition.get(field).equals(value);
+        }
+    }
+
+    /** @param topology with the topics of its patterns, and with {@code state.names} applied */
+    static DeclaredState of(ProcessorTopology topology, AppSettings settings, Exchange exchange) {
+        List<Store> stores = new ArrayList<>();
+        for (String name : topology.storeNames()) {
+            for (SubTopology part : topology.subTopologies()) {
+                part.stores().stream()
+                        .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec) && !isOfWatermarks(part, name))
+                        .forEach(spec -> stores.add(store(topology, part, spec, stores.size(), settings, exchange)));
+            }
+        }
+        StateNames names = StateNames.of(settings);
+        return new DeclaredState(stores, topology.repartitions().stream().map(each -> names.declaredName(each.topic())).toList());
+    }
+
+    static boolean isExpiryIndex(StoreSpec store) {
+        return store.type() instanceof StoreType.Companion of && store.name().equals(of.store() + EXPIRY);
+    }
+
+    private static boolean isOfWatermarks(SubTopology part, String store) {
+        return users(part, store).anyMatch(node -> node.operator().emitsWatermarks());
+    }
+
+    private static Stream<ProcessorNode> users(SubTopology part, String store) {
+        return part.nodes().stream()
+                .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
+                .filter(node -> node.stores().contains(store));
+    }
+
+    private static Store store(ProcessorTopology topology, SubTopology part, StoreSpec spec, int position, AppSettings settings, Exchange exchange) {
+        List<SourceNode> sources = sourcesBefore(topology, users(part, spec.name()).toList());
+        Set<String> inputs = topics(sources).filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet());
+        Set<String> committedWith = exchange == Exchange.LOCAL
+                ? inputs
+                : topics(part.sources()).map(topic -> exchange.topic(topology, settings.applicationId(), topic)).collect(Collectors.toSet());
+        CallSite call = topology.storeCallSite(spec.name()).orElse(null);
+        Map<String, String> fields = fields(spec, topology.storeSerdes(spec.name()), settings.serdes());
+        fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
+        fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
+        fields.put(StoreDefinition.POSITION, String.valueOf(position));
+        fields.put(StoreDefinition.INPUTS, sources.stream()
+                .flatMap(source -> source.pattern() == null ? source.topics().stream() : Stream.of(source.pattern().pattern().replace('\n', ' ')))
+                .filter(topic -> !topology.isRepartition(topic))
+                .sorted()
+                .collect(Collectors.joining(",")));
+        fields.values().removeIf(String::isEmpty);
+        return new Store(spec.name(), Objects.toString(call, ""), new StoreDefinition(fields), inputs, committedWith);
+    }
+
+    private static Map<String, String> fields(StoreSpec spec, StoreSerdes serdes, DefaultSerdes defaults) {
+        Map<String, String> fields = new HashMap<>();
+        String kind = spec.shape().kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        fields.put(StoreDefinition.KIND, serdes.isBuffer() ? StoreDefinition.BUFFER : spec.type() instanceof StoreTypes.Built ? "custom" : kind);
+        fields.put(StoreDefinition.KEYS, identity(serdes.key() != null ? serdes.key() : defaults.key()));
+        fields.put(StoreDefinition.VALUES, identity(serdes.value() != null ? serdes.value() : defaults.value()));
+        fields.put(StoreDefinition.WINDOWS, serdes.windows());
+        fields.put(StoreDefinition.WINDOW_SIZE, serdes.windowSizeMs() == 0 ? "" : String.valueOf(serdes.windowSizeMs()));
+        fields.put(StoreDefinition.GRACE, serdes.windows().isEmpty() ? "" : String.valueOf(serdes.graceMs()));
+        fields.put(StoreDefinition.CHANGELOG, spec.hasOwnChangelog() ? StoreDefinition.OWN : spec.isLogged() ? StoreDefinition.INPUT : StoreDefinition.NONE);
+        return fields;
+    }
+
+    private static String identity(@Nullable Serde<?> serde) {
+        return serde == null ? "" : Codecs.identity(serde);
+    }
+
+    private static Stream<String> topics(List<SourceNode> sources) {
+        return sources.stream().flatMap(source -> source.topics().stream());
+    }
+
+    /** Returns the sources from which records reach some nodes, also through repartition topics. */
+    private static List<SourceNode> sourcesBefore(ProcessorTopology topology, List<? extends TopologyNode> last) {
+        Map<String, TopologyNode> nodes = new HashMap<>();
+        topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
+        List<SourceNode> sources = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        Deque<TopologyNode> open = new ArrayDeque<>(last);
+        while (!open.isEmpty()) {
+            TopologyNode node = open.remove();
+            if (!seen.add(node.name())) {
+                continue;
+            }
+            node.parents().stream().map(nodes::get).forEach(open::add);
+            if (node instanceof SourceNode source) {
+                sources.add(source);
+                nodes.values().stream()
+                        .filter(other -> other instanceof SinkNode sink && topology.isRepartition(sink.topic()) && source.topics().contains(sink.topic()))
+                        .forEach(open::add);
+            }
+        }
+        return sources;
+    }
+}

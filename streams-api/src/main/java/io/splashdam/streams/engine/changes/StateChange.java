@@ -1,0 +1,30 @@
+package io.splashdam.streams.engine.changes;
+
+import java.util.Collection;
+
+/**
+ * Describes what a start does with a store or a repartition topic.
+ *
+ * @param name the name in the topology, or the stored name if the topology no longer has it
+ * @param label how messages name it, for example {@code store counts of count (Pages.java:30)}
+ * @param problem why results can become wrong, as the end of a sentence that begins with the label; or empty
+ * @param confirmation the entry of {@code state.changes.accept} that confirms the problem; empty if none can
+ */
+public record StateChange(String name, String label, Outcome outcome, String problem, String confirmation) {
+    /** Lists what can happen to state. */
+    public enum Outcome {
+        /** It is used as before. */
+        KEPT,
+        /** It starts empty. */
+        NEW,
+        /** It has data that was written for something else. */
+        CHANGED,
+        /** It is no longer used. Its topic is not deleted. */
+        GIVEN_UP
+    }
+
+    /** Returns true if there is a problem that these entries of {@code state.changes.accept} do not confirm. */
+    boolean isConflict(Collection<String> accepted) {
+        return !problem.isEmpty() && !accepted.contains(confirmation);
+    }
+}

@@ -1,0 +1,98 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Repartition;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigException;
+
+/**
+ * Implements {@code state.names}. Immutable.
+ *
+ * @param stored for stores and repartition topics of a topology, the names under which they keep their data
+ */
+public record StateNames(Map<String, String> stored) {
+    static final String SETTING = "state.names";
+
+    private static final String REPARTITION = "-repartition";
+
+    /**
+     * Reads the entries {@code NEW=OLD} of the setting.
+     *
+     * @throws ConfigException if an entry has another format
+     */
+    public static StateNames of(AppSettings settings) {
+        Map<String, String> stored = new LinkedHashMap<>();
+        for (String entry : settings.list(SETTING)) {
+            String[] pair = entry.split(" *= *", -1);
+            if (pair.length != 2 || !pair[1].matches("[a-zA-Z0-9._-]+") || stored.put(pair[0], pair[1]) != null) {
+                throw new ConfigException(SETTING + " has the entry '" + entry + "': expected NEW=OLD, once for each NEW");
+            }
+        }
+        return new StateNames(stored);
+    }
+
+    /** Returns the stored name. The repartition topic that is named after a store follows it. */
+    String storedName(String name) {
+        String ofStore = name.endsWith(REPARTITION) ? stored.get(name.substring(0, name.length() - REPARTITION.length())) : null;
+        return stored.getOrDefault(name, ofStore == null ? name : ofStore + REPARTITION);
+    }
+
+    /** Returns the name in the topology for a stored name. */
+    String declaredName(String storedName) {
+        Map<String, String> inverse = new HashMap<>();
+        stored.forEach((name, other) -> inverse.put(other, name));
+        return new StateNames(inverse).storedName(storedName);
+    }
+
+    /**
+     * Returns the topology with the stored names.
+     *
+     * @throws ConfigException if the topology lacks one of the names, or two stores or topics would have the same one
+     */
+    public ProcessorTopology applyTo(ProcessorTopology topology) {
+        if (stored.isEmpty()) {
+            return topology;
+        }
+        List<String> topics = topology.repartitions().stream().map(Repartition::topic).toList();
+        for (String name : stored.keySet()) {
+            if (!topology.storeNames().contains(name) && !topics.contains(name)) {
+                throw new ConfigException(SETTING + " names " + name + ", but the topology has no such store or"
+                        + " repartition topic. If it has changed again, start without " + SETTING + " to get a new proposal");
+            }
+        }
+        expectDistinct(topology.storeNames());
+        expectDistinct(topics);
+        return topology.withStores(spec -> spec.withStoredName(storedName(spec))).withRepartitionNames(this::storedName);
+    }
+
+    private String storedName(StoreSpec store) {
+        return DeclaredState.isExpiryIndex(store) && store.type() instanceof StoreType.Companion index
+                ? storedName(index.store()) + DeclaredState.EXPIRY
+                : storedName(store.name());
+    }
+
+    private void expectDistinct(Collection<String> names) {
+        Map<String, String> owners = new HashMap<>();
+        for (String name : names) {
+            String other = owners.put(storedName(name), name);
+            if (other != null) {
+                throw new ConfigException(SETTING + " gives the data of " + storedName(name) + " to both " + other + " and "
+                        + name + "; add an entry that gives one of them another name");
+            }
+        }
+    }
+
+    /** Returns the value of the setting. */
+    @Override
+    public String toString() {
+        return stored.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    }
+}

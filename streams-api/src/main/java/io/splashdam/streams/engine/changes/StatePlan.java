@@ -1,0 +1,79 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.streams.engine.dsl.GeneratedNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Describes what a start of an application does with its state. Immutable.
+ *
+ * @param changes an entry for each store, and for each repartition topic that exists
+ * @param conflicts those of the changes that can make results wrong, and that the settings do not confirm
+ * @param remedies sentences that say how to resolve the conflicts
+ */
+public record StatePlan(String applicationId, List<StateChange> changes, List<StateChange> conflicts, List<String> remedies) {
+    static final String ACCEPT = "state.changes.accept";
+
+    /** The methods whose stores get exactly the name of their {@code Materialized}. */
+    private static final Set<String> MATERIALIZING = Set.of("count", "reduce", "aggregate", "table", "toTable");
+
+    /** @param accepted the entries of {@code state.changes.accept} */
+    static StatePlan of(String applicationId, Comparison comparison, List<String> accepted) {
+        List<StateChange> changes = comparison.changes();
+        List<StateChange> conflicts = conflicts(changes, accepted);
+        return new StatePlan(applicationId, changes, conflicts, conflicts.isEmpty() ? List.of() : remedies(applicationId, comparison, accepted));
+    }
+
+    private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
+        return changes.stream().filter(change -> change.isConflict(accepted)).toList();
+    }
+
+    private static List<String> remedies(String applicationId, Comparison comparison, List<String> accepted) {
+        List<String> remedies = new ArrayList<>();
+        StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
+        if (!proposed.equals(comparison.names())) {
+            remedies.add(renaming(comparison.declared(), proposed));
+        }
+        // Only what is left after the proposal needs a confirmation.
+        List<StateChange> left = conflicts(new Comparison(comparison.declared(), comparison.stored(), proposed).changes(), accepted);
+        List<String> confirmations = left.stream().map(StateChange::confirmation).filter(entry -> !entry.isEmpty()).toList();
+        if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.CHANGED)) {
+            remedies.add("To let a changed store start empty, give it a new name.");
+        }
+        if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.GIVEN_UP)) {
+            remedies.add("If an unused store or topic has a successor, add NEW=OLD to " + StateNames.SETTING + ".");
+        }
+        if (!confirmations.isEmpty()) {
+            remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest") + " as described, set " + ACCEPT + "=" + String.join(",", confirmations));
+        }
+        remedies.add("To process the input again with empty state, use splashdam reset --application-id " + applicationId);
+        return remedies;
+    }
+
+    private static String renaming(DeclaredState declared, StateNames proposed) {
+        if (proposed.stored().isEmpty()) {
+            return "To keep the state, remove " + StateNames.SETTING + ".";
+        }
+        List<DeclaredState.Store> renamed = declared.stores().stream().filter(store -> proposed.stored().containsKey(store.name())).toList();
+        String text = "To keep the state, check that these are the right pairs of new and old names, and set " + StateNames.SETTING + "=" + proposed;
+        if (renamed.size() < proposed.stored().size()
+                || !renamed.stream().allMatch(store -> MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))) {
+            return text;
+        }
+        // Naming a store changes the numbers of those behind it, so these are named too.
+        return text + "\nOr put the old names into the code:" + declared.stores().stream()
+                .filter(store -> renamed.contains(store) || GeneratedNames.isGenerated(store.name()))
+                .filter(store -> MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))
+                .map(store -> "\n  " + store.call() + ": Materialized.as(\"" + proposed.storedName(store.name()) + "\")")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the conflicts and their remedies, in several lines. */
+    public String explanation() {
+        return "The topology of application " + applicationId + " does not match its state:\n"
+                + conflicts.stream().map(change -> "  " + change.label() + " " + change.problem() + "\n").collect(Collectors.joining())
+                + String.join("\n", remedies);
+    }
+}

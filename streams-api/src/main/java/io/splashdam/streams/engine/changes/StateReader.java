@@ -1,0 +1,112 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.runtime.EngineConfig;
+import io.splashdam.streams.engine.runtime.Exchange;
+import io.splashdam.streams.engine.runtime.LogClient;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@link StoredState} of an application from the log. Used once, by one thread. */
+final class StateReader {
+    private static final String CHANGELOG = "-changelog";
+
+    /** Matches from the beginning, so that application {@code a} does not claim the topics of {@code a-b}. */
+    private static final Pattern OF_OPERATOR = Pattern.compile("(COGROUPKSTREAM|KSTREAM|KTABLE)-[A-Z-]+-[0-9]{10}(-[a-zA-Z0-9-]+)?");
+
+    private static final Pattern OF_TABLE = Pattern.compile("(.+)-STATE-STORE-[0-9]{10}");
+
+    private final LogClient logClient;
+    private final String applicationId;
+    private @Nullable Map<TopicPartition, Long> offsets;
+    private @Nullable Set<String> processed;
+
+    StateReader(LogClient logClient, String applicationId) {
+        this.logClient = logClient;
+        this.applicationId = applicationId;
+    }
+
+    /**
+     * @param topics all topics of the log
+     * @param declared the stored names of the topology's stores and repartition topics
+     */
+    StoredState read(Set<String> topics, Map<String, StoreDefinition> definitions, Set<String> declared) {
+        Set<String> changelogs = new TreeSet<>();
+        Set<String> repartitions = new TreeSet<>();
+        for (String topic : topics) {
+            String name = topic.startsWith(applicationId + "-") ? topic.substring(applicationId.length() + 1) : "";
+            if (name.endsWith(CHANGELOG)) {
+                String store = name.substring(0, name.length() - CHANGELOG.length());
+                if (declared.contains(store) || definitions.containsKey(store) || isGeneratedStore(store)) {
+                    changelogs.add(store);
+                }
+            } else if (name.matches(".*-(repartition|subscription-(registration|response)-topic|[0-9]{10}-topic)")
+                    && (declared.contains(name) || OF_OPERATOR.matcher(name).matches() || hasOffsets(topic))) {
+                repartitions.add(name);
+            }
+        }
+        return new StoredState(definitions, changelogs, repartitions, this::isWritten, this::hasUnread, this::isProcessed);
+    }
+
+    private boolean isGeneratedStore(String store) {
+        Matcher table = OF_TABLE.matcher(store);
+        return OF_OPERATOR.matcher(store).matches() ? !store.endsWith(DeclaredState.EXPIRY) : table.matches() && hasOffsets(table.group(1));
+    }
+
+    private boolean hasOffsets(String topic) {
+        return offsets().keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    private boolean isWritten(String store) {
+        return ends(EngineConfig.changelogTopic(applicationId, store)).values().stream().anyMatch(end -> end > 0);
+    }
+
+    private boolean hasUnread(String repartition) {
+        return ends(Exchange.physical(applicationId, repartition)).entrySet().stream()
+                .anyMatch(end -> end.getValue() > offsets().getOrDefault(end.getKey(), 0L) && hasUnread(end.getKey()));
+    }
+
+    /** Transaction markers and aborted records may follow the committed offset, so the records have to be read. */
+    private boolean hasUnread(TopicPartition partition) {
+        boolean[] isFound = {false};
+        try (ChangelogReader reader = logClient.changelog(partition.topic(), partition.partition())) {
+            long at = Math.max(reader.beginningOffset(), offsets().getOrDefault(partition, 0L));
+            while (at < reader.endOffset() && !isFound[0]) {
+                long next = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> isFound[0] = true);
+                at = Math.max(next, reader.beginningOffset());
+            }
+        }
+        return isFound[0];
+    }
+
+    private Map<TopicPartition, Long> ends(String topic) {
+        return logClient.logEndOffsets(IntStream.range(0, logClient.partitionCount(topic))
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .collect(Collectors.toSet()));
+    }
+
+    /** An offset that a tool has set has no metadata. It says where to begin, and not that records were processed. */
+    private boolean isProcessed(String topic) {
+        if (processed == null) {
+            processed = logClient.committedMetadata(applicationId, offsets().keySet()).entrySet().stream()
+                    .filter(each -> !each.getValue().isEmpty() && offsets().getOrDefault(each.getKey(), 0L) > 0)
+                    .map(each -> each.getKey().topic())
+                    .collect(Collectors.toSet());
+        }
+        return processed.contains(topic);
+    }
+
+    private Map<TopicPartition, Long> offsets() {
+        if (offsets == null) {
+            offsets = logClient.latestCommittedOffsets(applicationId);
+        }
+        return offsets;
+    }
+}

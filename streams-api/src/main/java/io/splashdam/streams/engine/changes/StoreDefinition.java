@@ -1,0 +1,138 @@
+package io.splashdam.streams.engine.changes;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes what the entries of a store mean. Immutable.
+ *
+ * @param fields by the constants of this class. Empty for a store of which only the changelog is known
+ */
+public record StoreDefinition(Map<String, String> fields) {
+    /** One of key-value, window, session, versioned, buffer and custom. */
+    public static final String KIND = "kind";
+
+    /** The windows of the DSL, in words. */
+    public static final String WINDOWS = "windows";
+
+    /** The size of the windows of a window store. */
+    public static final String WINDOW_SIZE = "window.size.ms";
+
+    /** The {@linkplain Codecs#identity class} of the serde of the keys. */
+    public static final String KEYS = "keys";
+
+    /** The class of the serde of the values. */
+    public static final String VALUES = "values";
+
+    /** Present if the topology no longer has the store. */
+    public static final String GIVEN_UP = "given.up";
+
+    static final String GRACE = "grace.ms";
+
+    /** {@link #OWN}, {@link #NONE} or {@link #INPUT}. */
+    static final String CHANGELOG = "changelog";
+
+    static final String OWN = "own";
+    static final String NONE = "none";
+    static final String INPUT = "input";
+    static final String BUFFER = "buffer";
+
+    /** The sub-topology of a store without a changelog. Its files belong to the ids of the tasks. */
+    static final String SUB_TOPOLOGY = "sub-topology";
+
+    /** The method of the DSL and the input topics, which tell stores with generated names apart. */
+    static final String METHOD = "method";
+
+    static final String INPUTS = "inputs";
+
+    /** The place among the stores of the topology, from 0. */
+    static final String POSITION = "position";
+
+    static final StoreDefinition UNKNOWN = new StoreDefinition(Map.of());
+
+    /** Copies the fields. */
+    public StoreDefinition {
+        fields = Collections.unmodifiableMap(new TreeMap<>(fields));
+    }
+
+    /** Reads what {@link #toString} has written. */
+    static StoreDefinition parse(String text) {
+        return new StoreDefinition(text.lines()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, last) -> last)));
+    }
+
+    /** Returns a field, or an empty text if it is absent. */
+    public String get(String field) {
+        return fields.getOrDefault(field, "");
+    }
+
+    StoreDefinition with(String field, String value) {
+        Map<String, String> changed = new HashMap<>(fields);
+        changed.put(field, value);
+        return new StoreDefinition(changed);
+    }
+
+    boolean isKnown() {
+        return fields.containsKey(KIND);
+    }
+
+    boolean isGivenUp() {
+        return fields.containsKey(GIVEN_UP);
+    }
+
+    /** Returns a value that is equal for two stores that only their names and places distinguish. */
+    List<String> signature() {
+        return Stream.of(KIND, WINDOWS, WINDOW_SIZE, GRACE, KEYS, VALUES, METHOD, INPUTS).map(this::get).toList();
+    }
+
+    /** Returns true if the entries have the keys that {@code stored} has, and these stand for the same windows. */
+    boolean hasStructureOf(StoreDefinition stored) {
+        // Sessions and the records of a join are stored with their own times, whatever the windows are.
+        boolean isOfRecords = get(WINDOW_SIZE).isEmpty() || get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty();
+        return get(KIND).equals(stored.get(KIND))
+                && get(WINDOW_SIZE).equals(stored.get(WINDOW_SIZE))
+                && (isOfRecords || get(WINDOWS).equals(stored.get(WINDOWS)));
+    }
+
+    /**
+     * Returns the changes since {@code stored} that can make results wrong, in words.
+     *
+     * @param isGenerated true if the name of the store may have belonged to another operator
+     */
+    List<String> changesSince(StoreDefinition stored, boolean isGenerated) {
+        List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
+        compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
+        // A longer grace period opens closed windows again, whose entries may have expired.
+        if (!get(GRACE).isEmpty() && stored.get(GRACE).matches("[0-9]+") && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
+            compared.add(GRACE);
+        }
+        if (isGenerated) {
+            compared.add(METHOD);
+            if (Collections.disjoint(List.of(get(INPUTS).split(",")), List.of(stored.get(INPUTS).split(",")))) {
+                compared.add(INPUTS);
+            }
+        }
+        return compared.stream()
+                .filter(field -> !get(field).equals(stored.get(field)))
+                .map(field -> field + " from " + stored.shown(field) + " to " + shown(field))
+                .toList();
+    }
+
+    private String shown(String field) {
+        return fields.getOrDefault(field, "none");
+    }
+
+    /** Returns a line {@code field=value} for each field. */
+    @Override
+    public String toString() {
+        return fields.entrySet().stream().map(field -> field + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,59 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.runtime.LogClient;
+import io.splashdam.streams.engine.runtime.OutputTransaction;
+import io.splashdam.streams.engine.runtime.ProcessingGuarantee;
+import io.splashdam.streams.engine.task.Outputs;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Reads and writes the definitions of an application's stores. They are in a compacted topic with one partition, by the
+ * names under which the stores keep their data.
+ */
+public final class StoreDefinitions {
+    private StoreDefinitions() {}
+
+    /** Returns the name of the topic. */
+    public static String topic(String applicationId) {
+        return applicationId + "-store-definitions";
+    }
+
+    /** Returns the definitions. The topic must exist. */
+    public static Map<String, StoreDefinition> read(LogClient logClient, String applicationId) {
+        Map<String, StoreDefinition> definitions = new TreeMap<>();
+        try (ChangelogReader reader = logClient.changelog(topic(applicationId), 0)) {
+            for (long at = reader.beginningOffset(); at < reader.endOffset(); at = Math.max(at, reader.beginningOffset())) {
+                at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
+                    String store = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);
+                    if (valueLength < 0) {
+                        definitions.remove(store);
+                    } else {
+                        definitions.put(store, StoreDefinition.parse(new String(value, valueAt, valueLength, StandardCharsets.UTF_8)));
+                    }
+                });
+            }
+        }
+        return definitions;
+    }
+
+    /** Writes some definitions. An empty one is deleted. */
+    static void write(LogClient logClient, String applicationId, Map<String, StoreDefinition> changed, long nowMs) {
+        logClient.createTopicIfAbsent(topic(applicationId), 1, Map.of("cleanup.policy", "compact"));
+        // A transaction would fence other instances that start at the same time. They write the same records.
+        try (OutputTransaction writer = logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
+            Outputs.TopicOutput output = writer.topic(topic(applicationId));
+            Row row = Row.reusable();
+            changed.forEach((store, definition) -> {
+                row.key().wrapBytes(store.getBytes(StandardCharsets.UTF_8));
+                row.value().wrapBytes(definition.fields().isEmpty() ? null : definition.toString().getBytes(StandardCharsets.UTF_8));
+                output.append(0, row.reuse(nowMs, List.of(), null));
+            });
+            writer.commit();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.splashdam.streams.engine.changes;
+
+import io.splashdam.streams.engine.dsl.GeneratedNames;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Describes what earlier runs of an application have left in the log. The predicates may read the log, and are not
+ * called for an unchanged topology.
+ *
+ * @param definitions the recorded definitions by stored name
+ * @param changelogs the stored names of the changelogs that exist, and that are known to belong to the application
+ * @param repartitions the same for repartition topics
+ * @param isWritten tests whether the changelog of a store has ever had a record
+ * @param hasUnread tests whether a repartition topic has records that the application has not processed
+ * @param isProcessed tests whether the application has processed records of a topic, given by its name in the log
+ */
+record StoredState(
+        Map<String, StoreDefinition> definitions,
+        Set<String> changelogs,
+        Set<String> repartitions,
+        Predicate<String> isWritten,
+        Predicate<String> hasUnread,
+        Predicate<String> isProcessed) {
+
+    StoreDefinition definition(String store) {
+        return definitions.getOrDefault(store, StoreDefinition.UNKNOWN);
+    }
+
+    /** Returns the stores of the last run in the order of its topology, or else by their numbers. */
+    List<String> stores() {
+        return Stream.concat(definitions.keySet().stream(), changelogs.stream())
+                .distinct()
+                .filter(store -> !definition(store).isGivenUp())
+                .sorted(Comparator.comparing((String store) -> "%10s".formatted(definition(store).get(StoreDefinition.POSITION)))
+                        .thenComparing(GeneratedNames::number)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** Returns the repartition topics of the last run. */
+    List<String> usedRepartitions() {
+        return repartitions.stream().filter(topic -> !definition(topic).isGivenUp()).sorted().toList();
+    }
+
+    /** Returns true if a store may have entries, in its changelog or else in the files of an instance. */
+    boolean hasData(String store) {
+        if (changelogs.contains(store) && isWritten.test(store)) {
+            return true;
+        }
+        StoreDefinition definition = definition(store);
+        return definition.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.NONE)
+                && Stream.of(definition.get(StoreDefinition.INPUTS).split(",")).anyMatch(isProcessed);
+    }
+}

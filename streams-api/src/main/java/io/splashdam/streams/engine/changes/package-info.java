@@ -1,0 +1,15 @@
+/**
+ * Compares a topology with the state that earlier runs of its application have left (ADR 68).
+ *
+ * <pre>
+ *   topology ─► DeclaredState ─┐
+ *                              ├─► Comparison ─► StatePlan ─► refusal, warning, or the table of run --plan
+ *   log ──────► StoredState ───┘   Pairing proposes state.names
+ * </pre>
+ *
+ * <p>{@link io.splashdam.streams.engine.changes.ChangeCheck} does this on the thread that starts the application.
+ */
+@NullMarked
+package io.splashdam.streams.engine.changes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package io.splashdam.streams.engine.serde;
+
+import org.apache.kafka.common.errors.SerializationException;
+
+/**
+ * Thrown when a serde cannot read what a store contains. The record that is being processed is not the cause, so no
+ * exception handler may skip it.
+ */
+public final class UnreadableState extends SerializationException {
+    private static final long serialVersionUID = 1L;
+
+    /** Creates the exception for a store, with the one that its serde has thrown. */
+    public UnreadableState(String store, Exception cause) {
+        super(
+                "The store " + store + " contains an entry that its serde cannot read (" + cause
+                        + "). If the class of its entries has changed, let the serde read the old format too, or process"
+                        + " the input again after splashdam reset",
+                cause);
+    }
+}

@@ -1,0 +1,350 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.engine.runtime.StartFailure;
+import io.splashdam.streams.errors.TopologyException;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.StateStore;
+import io.splashdam.streams.serde.JsonSerde;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Starts an application a second time, with another topology. */
+class ChangedTopologyIT {
+    private static final String FIRST = "KSTREAM-AGGREGATE-STATE-STORE-0000000001";
+
+    private final Map<String, Object> results = new ConcurrentHashMap<>();
+    private Rig rig;
+    private Mode mode = Mode.EMBEDDED;
+
+    @BeforeEach
+    void open(@TempDir Path temp) {
+        rig = new Rig(temp);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    /** Writes records with the value 2, and processes them. */
+    private void run(int records, Consumer<StreamsBuilder> topology, Object... settings) throws InterruptedException {
+        for (int i = 0; i < records; i++) {
+            rig.lines.writeByKey("in", "k", "2");
+        }
+        try (KafkaStreams app = rig.start(mode, topology, settings)) {
+            Rig.catchUp(app);
+        }
+    }
+
+    private String refusal(Consumer<StreamsBuilder> topology, Object... settings) {
+        StartFailure refusal = catchThrowableOfType(StartFailure.class, () -> rig.start(mode, topology, settings));
+        assertThat(refusal).isNotNull();
+        return refusal.getMessage();
+    }
+
+    private static String proposed(String setting, String refusal) {
+        Matcher value = Pattern.compile(setting + "=(\\S+)\n").matcher(refusal);
+        assertThat(value.find()).as(refusal).isTrue();
+        return value.group(1);
+    }
+
+    private static KStream<String, String> filtered(StreamsBuilder builder, int filters) {
+        KStream<String, String> stream = builder.stream("in");
+        for (int i = 0; i < filters; i++) {
+            stream = stream.filter((key, value) -> true);
+        }
+        return stream;
+    }
+
+    private void count(KStream<String, String> stream, String result, String name) {
+        stream.groupByKey().count(Materialized.as(name)).toStream().foreach((key, count) -> results.put(result, count));
+    }
+
+    /** Counts, sums, and finds the maximum, in three stores with equal serdes. */
+    private Consumer<StreamsBuilder> statistics(int filters, List<String> names) {
+        return builder -> {
+            var grouped = filtered(builder, filters).groupByKey();
+            for (String what : List.of("count", "sum", "max")) {
+                Materialized<String, Long, ?> store = names.isEmpty()
+                        ? Materialized.with(null, Serdes.Long())
+                        : Materialized.<String, Long, StateStore>as(names.get(List.of("count", "sum", "max").indexOf(what)))
+                                .withValueSerde(Serdes.Long());
+                grouped.aggregate(() -> 0L, (key, value, before) -> what.equals("count") ? before + 1 : what.equals("sum") ? before + 2 : 2L, store)
+                        .toStream()
+                        .foreach((key, value) -> results.put(what, value));
+            }
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, EMBEDDED, rocksDB", "8, EMBEDDED, rocksDB", "4, MEMBER, in_memory"})
+    void furtherFiltersAreRefusedUntilTheStoresGetTheirOldNames(int filters, Mode how, String stores) throws Exception {
+        mode = how;
+        run(100, statistics(0, List.of()), "default.dsl.store", stores);
+        var topics = rig.client.cluster().topics();
+
+        String refusal = refusal(statistics(filters, List.of()), "default.dsl.store", stores);
+
+        assertThat(rig.client.cluster().topics()).hasSameSizeAs(topics);
+        assertThat(refusal).contains("aggregate (ChangedTopologyIT.java:").doesNotContain("state.changes.accept");
+        run(1, statistics(filters, List.of()), "default.dsl.store", stores, "state.names", proposed("state.names", refusal));
+        assertThat(results).isEqualTo(Map.of("count", 101L, "sum", 202L, "max", 2L));
+        List<String> names = Pattern.compile("Materialized.as\\(\"(.*)\"").matcher(refusal).results().map(each -> each.group(1)).toList();
+        run(1, statistics(filters, names), "default.dsl.store", stores);
+        assertThat(results).isEqualTo(Map.of("count", 102L, "sum", 204L, "max", 2L));
+    }
+
+    @Test
+    void namesOfAnEarlierChangeAreReplacedInTheNextProposal() throws Exception {
+        run(10, statistics(0, List.of()));
+        String first = proposed("state.names", refusal(statistics(1, List.of())));
+        run(1, statistics(1, List.of()), "state.names", first);
+
+        assertThatThrownBy(() -> rig.start(mode, statistics(2, List.of()), "state.names", first))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("start without state.names");
+        run(1, statistics(2, List.of()), "state.names", proposed("state.names", refusal(statistics(2, List.of()))));
+
+        assertThat(results).containsEntry("count", 12L).containsEntry("sum", 24L);
+    }
+
+    @Test
+    void storeThatGetsANameOrAnotherOneCanKeepItsData() throws Exception {
+        run(3, builder -> filtered(builder, 0).groupByKey().count());
+        Consumer<StreamsBuilder> named = builder -> count(filtered(builder, 0), "count", "counts");
+
+        assertThat(proposed("state.names", refusal(named))).isEqualTo("counts=" + FIRST);
+        run(1, named, "state.names", "counts=" + FIRST);
+
+        assertThat(results).containsEntry("count", 4L);
+    }
+
+    @Test
+    void removingTheFirstOfTwoEqualStoresIsRefusedAlsoIfTheSecondIsEmpty() throws Exception {
+        run(3, builder -> {
+            KStream<String, String> stream = filtered(builder, 0);
+            stream.groupByKey().count();
+            stream.filter((key, value) -> false).groupByKey().count();
+        });
+
+        assertThat(refusal(builder -> filtered(builder, 0).groupByKey().count())).contains("or has become " + FIRST);
+    }
+
+    @Test
+    void exchangedStoresOfDifferentTopicsAreRefused() throws Exception {
+        run(3, builder -> List.of("in", "out").forEach(topic -> builder.stream(topic).groupByKey().count()));
+
+        assertThat(refusal(builder -> List.of("out", "in").forEach(topic -> builder.stream(topic).groupByKey().count())))
+                .contains("changed its inputs from in to out", "state.names=");
+    }
+
+    private Consumer<StreamsBuilder> windows(int hours, int graceHours, String name) {
+        return builder -> filtered(builder, 0)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofHours(hours), Duration.ofHours(graceHours)))
+                .count(Materialized.as(name))
+                .toStream()
+                .foreach((key, count) -> results.put("count", count));
+    }
+
+    @Test
+    void otherWindowsNeedAnotherStore() throws Exception {
+        run(3, windows(24, 0, "daily"));
+
+        assertThat(refusal(windows(48, 0, "daily")))
+                .contains("changed its windows from 86400000 ms to 172800000 ms", "a new name", "splashdam reset")
+                .doesNotContain("state.changes.accept");
+        assertThat(proposed("state.changes.accept", refusal(windows(48, 0, "two-days")))).isEqualTo("two-days");
+        run(1, windows(48, 0, "two-days"), "state.changes.accept", "two-days");
+        run(1, windows(48, 0, "two-days"));
+
+        assertThat(results).containsEntry("count", 2L);
+        assertThat(refusal(windows(24, 0, "daily"))).contains("a store that was given up earlier");
+    }
+
+    @Test
+    void confirmationAppliesToOneChangeOnly() throws Exception {
+        run(3, windows(24, 1, "daily"));
+        run(1, windows(24, 0, "daily"));
+        String accept = proposed("state.changes.accept", refusal(windows(24, 1, "daily")));
+
+        run(1, windows(24, 1, "daily"), "state.changes.accept", accept);
+        run(1, windows(24, 1, "daily"), "state.changes.accept", accept);
+
+        assertThat(results).containsEntry("count", 6L);
+        assertThat(refusal(windows(24, 2, "daily"), "state.changes.accept", accept)).contains("grace.ms");
+        assertThatThrownBy(() -> rig.start(mode, windows(24, 1, "daily"), "state.changes.accept", "dayly"))
+                .hasMessageContaining("state.changes.accept names dayly");
+    }
+
+    @Test
+    void warningStartsAnyway() throws Exception {
+        run(3, statistics(0, List.of()));
+
+        run(1, statistics(1, List.of()), "state.changes", "warn");
+
+        assertThat(results).containsEntry("count", 1L);
+    }
+
+    @Test
+    void firstStoreIsRefusedOnlyIfItsInputHasBeenProcessed() throws Exception {
+        run(3, Rig::copy);
+        run(0, builder -> {
+            Rig.copy(builder);
+            count(builder.stream("out"), "copies", "copies");
+        });
+        Consumer<StreamsBuilder> counting = builder -> count(filtered(builder, 0), "count", "counts");
+
+        assertThat(refusal(counting)).contains("store counts of count (", "would start empty");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            admin.alterConsumerGroupOffsets("app", Map.of(new TopicPartition("in", 0), new OffsetAndMetadata(1))).all().get();
+        }
+        run(0, counting, "state.changes.accept", "copies");
+
+        assertThat(results).containsEntry("count", 2L);
+    }
+
+    @Test
+    void topicsOfAnotherApplicationAreNotClaimed() throws Exception {
+        Consumer<StreamsBuilder> unnamed = builder -> builder.table("in", Materialized.with(null, null)).groupBy(KeyValue::pair).count();
+        run(1, unnamed, "application.id", "app-b", "exchange", "topic");
+
+        run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
+        run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
+
+        assertThat(rig.client.partitionCount("app-store-definitions")).isNegative();
+    }
+
+    @Test
+    void changelogsWithoutDefinitionsAreCheckedByTheirNames() throws Exception {
+        run(5, statistics(0, List.of()));
+        rig.client.deleteTopic("app-store-definitions");
+
+        run(1, statistics(8, List.of()), "state.names", proposed("state.names", refusal(statistics(8, List.of()))));
+
+        assertThat(results).containsEntry("count", 6L).containsEntry("sum", 12L);
+    }
+
+    @Test
+    void deletedChangelogIsNoticed() throws Exception {
+        Consumer<StreamsBuilder> counting = builder -> count(filtered(builder, 0), "count", "counts");
+        run(5, counting);
+        rig.client.deleteTopic("app-counts-changelog");
+
+        assertThat(refusal(counting)).contains("would start empty");
+    }
+
+    @Test
+    void unreadRecordsOfARepartitionTopicAreNotLeftBehind() throws Exception {
+        run(1, builder -> filtered(builder, 0).repartition().to("out"), "exchange", "topic");
+        rig.lines.writeByKey("app-KSTREAM-REPARTITION-0000000001-repartition", "k", "unread");
+        Consumer<StreamsBuilder> changed = builder -> filtered(builder, 1).repartition().to("out");
+
+        run(0, changed, "exchange", "topic", "state.names", proposed("state.names", refusal(changed, "exchange", "topic")));
+
+        assertThat(rig.lines.values("out")).containsExactly("2", "unread");
+    }
+
+    @Test
+    void heldRecordsAreNotLeftBehind() throws Exception {
+        run(1, builder -> filtered(builder, 0)
+                .groupByKey()
+                .count(Materialized.as("counts"))
+                .suppress(Suppressed.<String>untilTimeLimit(Duration.ofDays(1), Suppressed.BufferConfig.unbounded()).withName("held")));
+
+        assertThat(refusal(builder -> count(filtered(builder, 0), "count", "counts"))).contains("store held-store", "never forwarded");
+    }
+
+    @Test
+    void watermarksCanBeAdded() throws Exception {
+        run(3, builder -> builder.stream("in").groupByKey().count());
+
+        run(1, builder -> builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()).withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)))
+                .groupByKey()
+                .count()
+                .toStream()
+                .foreach((key, count) -> results.put("count", count)));
+
+        assertThat(results).containsEntry("count", 4L);
+    }
+
+    @Test
+    void closedWindowsStayClosedWhenTasksAndStoresGetOtherNumbers() throws Exception {
+        Consumer<StreamsBuilder> original = builder -> filtered(builder, 0)
+                .groupBy((key, value) -> value)
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .count()
+                .toStream()
+                .foreach((key, count) -> results.put("from " + key.window().start(), count));
+        Consumer<StreamsBuilder> changed = builder -> {
+            builder.stream("out").foreach((key, value) -> {});
+            original.accept(builder);
+        };
+        rig.lines.writeByKey("in", "k", "2", 100);
+        run(0, original);
+
+        run(1, changed, "state.names", proposed("state.names", refusal(changed)));
+
+        assertThat(results).containsOnlyKeys("from 100");
+    }
+
+    /** The first version of a stored class. */
+    record Total(long sum) {}
+
+    /** A later version. */
+    record Renamed(long total) {}
+
+    private static <T> Consumer<StreamsBuilder> totals(Serde<T> serde, T value) {
+        return builder -> filtered(builder, 0)
+                .groupByKey()
+                .aggregate(() -> value, (key, added, before) -> value, Materialized.<String, T, StateStore>as("totals").withValueSerde(serde));
+    }
+
+    @Test
+    void unreadableEntryStopsTheApplicationWhateverTheHandlersSay() throws Exception {
+        run(1, totals(JsonSerde.of(Total.class), new Total(1)));
+        Consumer<StreamsBuilder> changed = totals(JsonSerde.of(Renamed.class), new Renamed(1));
+        String accept = proposed("state.changes.accept", refusal(changed));
+        rig.lines.writeByKey("in", "k", "2");
+
+        KafkaStreams app = rig.start(mode, changed, "state.changes.accept", accept,
+                "processing.exception.handler", "continue", "deserialization.exception.handler", "continue");
+
+        assertThat(Rig.failureOf(app)).hasMessageStartingWith("The store totals of aggregate (ChangedTopologyIT.java:").hasMessageNotContaining("Topic in");
+    }
+
+    @Test
+    void generatedNamesCanBeForbiddenInTheSettingsOfTheApplication() {
+        assertThatThrownBy(() -> rig.start(mode, statistics(0, List.of()), "ensure.explicit.internal.resource.naming", true))
+                .isInstanceOf(TopologyException.class)
+                .hasMessageContaining(FIRST);
+    }
+}
