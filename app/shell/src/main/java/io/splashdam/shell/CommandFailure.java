@@ -21,6 +21,16 @@ public final class CommandFailure extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    private CommandFailure(ExitCode exitCode, String lines) {
+        super(lines);
+        this.exitCode = exitCode;
+    }
+
+    /** Returns a conflict whose explanation is a list, which keeps its lines. */
+    public static CommandFailure conflicts(String lines) {
+        return new CommandFailure(ExitCode.CONFLICT, lines);
+    }
+
     /** Returns a failure caused by an invalid command line or value. */
     public static CommandFailure usage(String what, String remedy) {
         return new CommandFailure(ExitCode.USAGE, what, remedy);

@@ -1,5 +1,7 @@
 package io.splashdam.app.run;
 
+import picocli.CommandLine.Mixin;
+import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import java.io.File;
 import java.io.PrintStream;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  splashdam run flights.properties --embedded data --exit-at-end",
             "  splashdam run flights.properties --embedded data --set broker.num.partitions=4",
+            "  splashdam run flights.properties --embedded data --plan",
             "  splashdam run flights.properties --print svg > flights.svg",
             "  splashdam run --app org.example.Pages --classpath pages.jar --embedded data --listen 9092 --http 7070",
             "  splashdam run --app org.example.Pages --classpath pages.jar --bootstrap 127.0.0.1:9092",
@@ -122,6 +125,15 @@ public final class RunCommand implements Callable<Integer> {
     String print;
 
     @Option(
+            names = "--plan",
+            description = "Print which state would be kept, new, changed and given up, and exit: with 5 if a start would"
+                    + " be refused for that. Changes nothing.")
+    boolean isPlanning;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
@@ -149,13 +161,16 @@ public final class RunCommand implements Callable<Integer> {
         if (isKeepingWindows && !isEnding) {
             throw PipelineSettings.usage("--keep-windows requires --exit-at-end");
         }
+        if (isPlanning ? print != null : output.isJson()) {
+            throw PipelineSettings.usage(isPlanning ? "--plan and --print exclude each other" : "-o json requires --plan");
+        }
         PipelineDefinition definition = PipelineDefinition.of(settings());
         if (print != null) {
             out.print(PipelinePicture.of(definition.parts(), print));
             out.flush();
             return 0;
         }
-        return new Runner(out, definition, isEnding, !isKeepingWindows).run();
+        return new Runner(out, definition, isEnding, !isKeepingWindows, isPlanning ? new PlanReport(out, output.isJson()) : null).run();
     }
 
     PipelineSettings settings() {

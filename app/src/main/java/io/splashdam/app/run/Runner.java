@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import java.nio.file.Files;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.connect.pipeline.Pipeline;
@@ -40,6 +41,7 @@ final class Runner {
     private final PipelineDefinition definition;
     private final boolean isEnding;
     private final boolean closesWindows;
+    private final @Nullable PlanReport planReport;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private volatile @Nullable ConnectorStatus failedConnector;
@@ -48,8 +50,10 @@ final class Runner {
     /**
      * @param isEnding true if the run ends when all existing data has been read, processed and written
      * @param closesWindows true if the last windows are closed in that case
+     * @param planReport if not null, it gets what a run would do with the state, and nothing runs
      */
-    Runner(PrintStream out, PipelineDefinition definition, boolean isEnding, boolean closesWindows) {
+    Runner(PrintStream out, PipelineDefinition definition, boolean isEnding, boolean closesWindows, @Nullable PlanReport planReport) {
+        this.planReport = planReport;
         this.out = out;
         this.definition = definition;
         this.isEnding = isEnding;
@@ -76,7 +80,10 @@ final class Runner {
         } catch (io.splashdam.broker.config.ConfigException e) {
             throw new CommandFailure(ExitCode.USAGE, "the embedded broker: " + e.getMessage(), "");
         } catch (StartFailure | LogAccessFailure | TopologyException | LocalException e) {
-            throw new CommandFailure(codeOf(e), String.valueOf(e.getMessage()), "");
+            String message = String.valueOf(e.getMessage());
+            throw e instanceof StartFailure start && start.kind() == StartFailure.Kind.CHANGED_STATE
+                    ? CommandFailure.conflicts(message)
+                    : new CommandFailure(codeOf(e), message, "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
@@ -102,7 +109,8 @@ final class Runner {
     }
 
     private void runEmbedded(PipelineParts parts, Path data) throws InterruptedException {
-        try (Splashdam splashdam = Splashdam.open(data, definition.brokerSettings())) {
+        // A plan creates no directory.
+        try (Splashdam splashdam = planReport != null && !Files.exists(data) ? Splashdam.inMemory() : Splashdam.open(data, definition.brokerSettings())) {
             splashdam.broker().config().warnings().forEach(log::warn);
             Integer port = definition.settings().listen();
             String where = port == null ? "data=" + data : "kafka=" + splashdam.listen(port) + " data=" + data;
@@ -116,6 +124,12 @@ final class Runner {
         long beginNs = System.nanoTime();
         ConnectorProgress progress = new ConnectorProgress(beginNs);
         Pipeline pipeline = new Pipeline(parts, logClient, definition.clientSettings());
+        if (planReport != null) {
+            try (pipeline) {
+                planReport.print(pipeline.plans());
+            }
+            return;
+        }
         pipeline.connectors().onFailure(this::onFailure);
         String http = definition.settings().http();
         try (pipeline;
@@ -195,7 +209,7 @@ final class Runner {
         if (failure instanceof StartFailure start) {
             return switch (start.kind()) {
                 case MISSING_SOURCE_TOPIC -> ExitCode.NOT_FOUND;
-                case LOCKED_STATE_DIRECTORY -> ExitCode.CONFLICT;
+                case LOCKED_STATE_DIRECTORY, CHANGED_STATE -> ExitCode.CONFLICT;
                 default -> ExitCode.FAILED;
             };
         }

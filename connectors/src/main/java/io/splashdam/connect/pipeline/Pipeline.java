@@ -1,5 +1,7 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.streams.engine.changes.StatePlan;
+import java.util.stream.Collectors;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.ConnectorStatus;
@@ -9,7 +11,6 @@ import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.runtime.HostBroker;
 import io.splashdam.streams.engine.runtime.LogClient;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -83,11 +84,19 @@ public final class Pipeline implements AutoCloseable {
      */
     public List<TopicDefinition> check() {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
-        Map<String, Integer> planned = new HashMap<>();
-        // Joined topics either all have a number of partitions, or all get the default of the brokers.
-        missing.forEach(topic -> planned.put(topic.name(), Math.max(1, topic.partitions())));
-        apps.forEach(app -> app.internals().check(planned));
+        apps.forEach(app -> app.internals().check(partitionCounts(missing)));
         return missing;
+    }
+
+    /** Returns for each application what a start would do with its state. Changes nothing. */
+    public List<StatePlan> plans() {
+        Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
+        return apps.stream().map(app -> app.internals().plan(planned)).toList();
+    }
+
+    /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
+    private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
+        return topics.stream().collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
     }
 
     /**

@@ -111,8 +111,7 @@ public final class AppThreads {
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
-        resolveTopics(Map.of());
-        ChangeCheck changes = new ChangeCheck(topology, config, logClient);
+        ChangeCheck changes = compare(Map.of());
         changes.verify();
         StateDirectory opened = Objects.requireNonNull(directory);
         AppStores openStores = openStores(opened);
@@ -143,8 +142,14 @@ public final class AppThreads {
 
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
     void check(Map<String, Integer> planned) {
-        resolveTopics(planned);
+        compare(planned).verify();
         expectSameExchange(Objects.requireNonNull(directory));
+    }
+
+    /** Checks the topics, and compares the topology with the state in the log. This needs no state directory. */
+    ChangeCheck compare(Map<String, Integer> planned) {
+        resolveTopics(planned);
+        return new ChangeCheck(topology, config, logClient);
     }
 
     /** A topology that has only global stores needs neither a group nor stream threads. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
@@ -129,6 +130,15 @@ public final class Lifecycle {
         } finally {
             release(opened);
         }
+    }
+
+    /**
+     * Returns what a start would do with the state. It changes nothing, and may be called while another instance runs.
+     *
+     * @param planned as in {@link #check}
+     */
+    public StatePlan plan(Map<String, Integer> planned) {
+        return new AppThreads(topology, context, new ThreadEvents(), restoreListener, server).compare(planned).plan();
     }
 
     /** Implements {@link KafkaStreams#start}. */
