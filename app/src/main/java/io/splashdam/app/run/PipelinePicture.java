@@ -1,22 +1,102 @@
 package io.splashdam.app.run;
 
+import io.splashdam.connect.pipeline.ConnectorDefinition;
+import io.splashdam.connect.pipeline.PipelineApplication;
 import io.splashdam.connect.pipeline.PipelineParts;
+import io.splashdam.connect.pipeline.TopicDefinition;
+import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.picture.TopologyPicture;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code --print}. */
 final class PipelinePicture {
     static final List<String> FORMATS = List.of("text", "mermaid", "svg");
 
-    private PipelinePicture() {}
+    private final PipelineParts parts;
+    private final Map<String, List<String>> topicDetails = new TreeMap<>();
+
+    private PipelinePicture(PipelineParts parts) {
+        this.parts = parts;
+        for (TopicDefinition topic : parts.topics()) {
+            if (topic.partitions() > 0) {
+                addDetail(topic.name(), "partitions=" + topic.partitions());
+            }
+            new TreeMap<>(topic.settings()).forEach((key, value) -> addDetail(topic.name(), key + "=" + value));
+        }
+        parts.connectors().forEach(each -> addDetail(each.settings().deadLetterTopic(), "dead letters of " + each));
+        parts.applications().forEach(each -> addDetail(each.deadLetterTopic(), "dead letters of " + each));
+    }
 
     static String of(PipelineParts parts, String format) {
-        ProcessorTopology topology = parts.applications().get(0).topology();
+        PipelinePicture picture = new PipelinePicture(parts);
         return switch (format) {
-            case "svg" -> TopologyPicture.of(topology).toSvg();
-            case "mermaid" -> TopologyPicture.of(topology).toMermaid();
-            default -> topology.describe().toString();
+            case "svg" -> picture.diagram().toSvg();
+            case "mermaid" -> picture.diagram().toMermaid();
+            default -> picture.text();
         };
+    }
+
+    private void addDetail(@Nullable String topic, String detail) {
+        if (topic != null) {
+            topicDetails.computeIfAbsent(topic, any -> new ArrayList<>()).add(detail);
+        }
+    }
+
+    private TopologyPicture diagram() {
+        return TopologyPicture.of(
+                parts.applications().stream()
+                        .map(each -> new TopologyPicture.App(each.toString(), each.topology(), each.deadLetterTopic()))
+                        .toList(),
+                parts.connectors().stream().map(PipelinePicture::connector).toList(),
+                topicDetails);
+    }
+
+    private static TopologyPicture.Connector connector(ConnectorDefinition connector) {
+        List<String> writes = new ArrayList<>(connector.isSource() ? connector.topics() : List.of());
+        Optional.ofNullable(connector.settings().deadLetterTopic()).ifPresent(writes::add);
+        return new TopologyPicture.Connector(
+                connector.toString(), connector.system(), connector.isSource() ? List.of() : connector.topics(), writes);
+    }
+
+    /** A topology alone has the format of Kafka Streams, which existing viewers read. */
+    private String text() {
+        if (parts.applications().size() == 1 && parts.connectors().isEmpty() && parts.topics().isEmpty()) {
+            return parts.applications().get(0).topology().describe().toString();
+        }
+        StringBuilder text = new StringBuilder("Pipeline " + parts.id() + ":\n");
+        parts.connectors().stream().filter(ConnectorDefinition::isSource).forEach(each -> text.append(line(each)));
+        for (PipelineApplication each : parts.applications()) {
+            String name = each + " (application.id=" + each.config().applicationId() + ")";
+            text.append(line(inputs(each.topology()), name, each.writtenTopics()));
+        }
+        parts.connectors().stream().filter(each -> !each.isSource()).forEach(each -> text.append(line(each)));
+        topicDetails.forEach((topic, lines) -> text.append("  topic " + topic + ": " + String.join(", ", lines) + "\n"));
+        parts.applications().forEach(each -> text.append("\n" + each + "\n" + each.topology().describe()));
+        return text.toString();
+    }
+
+    private static Set<String> inputs(ProcessorTopology topology) {
+        Set<String> inputs = new TreeSet<>(topology.sourceTopics());
+        FoundSources.patterns(topology).forEach(pattern -> inputs.add(pattern.pattern()));
+        return inputs;
+    }
+
+    private static String line(ConnectorDefinition definition) {
+        TopologyPicture.Connector connector = connector(definition);
+        return line(connector.reads(), connector.name() + " (" + connector.system() + ")", connector.writes());
+    }
+
+    private static String line(Collection<String> reads, String name, Collection<String> writes) {
+        return "  " + (reads.isEmpty() ? "" : String.join(", ", reads) + " --> ") + name
+                + (writes.isEmpty() ? "" : " --> " + String.join(", ", writes)) + "\n";
     }
 }

@@ -48,6 +48,7 @@ record PipelineSettings(
     private static final Pattern CLIENT_KEY = Pattern.compile(
             "(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
     private static final Set<String> OPTIONS = Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http");
 
     /**
@@ -65,6 +66,11 @@ record PipelineSettings(
         String listen = left.remove("listen");
         String http = left.remove("http");
         Map<String, String> connectors = take(left, key -> key.startsWith("source.") || key.startsWith("sink."));
+        if (!needsLog) {
+            // A diagram needs no secrets.
+            connectors.replaceAll((key, value) -> VARIABLE.matcher(value)
+                    .replaceAll(found -> System.getenv(found.group(1)) == null ? "$1" : "$0"));
+        }
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         // A single application may have settings of its own that begin with "app.".

@@ -24,7 +24,7 @@ public record PipelineApplication(String name, StreamsConfig config, ProcessorTo
     }
 
     /** Returns the output topics and the dead letter topic, without those that are chosen for each record. */
-    Set<String> writtenTopics() {
+    public Set<String> writtenTopics() {
         Set<String> topics = new TreeSet<>();
         sinks().filter(sink -> sink.topicExtractor() == null && !topology.isRepartition(sink.topic()))
                 .forEach(sink -> topics.add(sink.topic()));

@@ -6,15 +6,21 @@ import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.picture.TopologyPicture.App;
+import io.splashdam.streams.picture.TopologyPicture.Connector;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The boxes and lines of a diagram. A source or sink appears as its topic. A topic that is both written and read is one
@@ -36,8 +42,8 @@ final class Diagram {
             Map.entry("LEFTJOIN", "leftJoin"),
             Map.entry("OUTERJOIN", "outerJoin"));
 
-    /** The sub-topology of a topic's box, because topics do not belong to one. */
-    static final int NO_SUB_TOPOLOGY = -1;
+    /** The group of topics and connectors, which do not belong to one. */
+    static final int NO_GROUP = -1;
 
     private final List<Box> boxes = new ArrayList<>();
     private final Set<Line> lines = new LinkedHashSet<>();
@@ -48,101 +54,158 @@ final class Diagram {
     /** The additional box of a topic that would create a cycle if it were a single box. */
     private final Map<String, Integer> separateSources = new HashMap<>();
 
-    private final ProcessorTopology topology;
+    /** The names of the groups of operators, by their numbers. */
+    private final Map<Integer, String> groups = new TreeMap<>();
+
+    private final Map<String, List<String>> topicDetails;
 
     enum Kind {
         TOPIC,
         REPARTITION,
-        OPERATOR
+        OPERATOR,
+        CONNECTOR
     }
 
     /**
-     * A topic or an operator.
+     * A topic, an operator or a connector.
      *
      * @param label the text in the box
      * @param details further lines of text, such as the names of an operator's stores; can be empty
      * @param fullName the name of the node or topic
-     * @param subTopology the number of its sub-topology, or {@link #NO_SUB_TOPOLOGY}
+     * @param group the number of its sub-topology or, among several applications, of its application; or {@link #NO_GROUP}
      */
-    record Box(int number, Kind kind, String label, List<String> details, String fullName, int subTopology) {}
+    record Box(int number, Kind kind, String label, List<String> details, String fullName, int group) {}
 
     record Line(int from, int to) {}
 
-    private Diagram(ProcessorTopology topology) {
-        this.topology = topology;
+    /** A sub-topology with the boxes of its operators, by their names. */
+    private record Part(App app, SubTopology graph, int group, Map<String, Integer> operators) {
+        /** The repartition topics of two applications may have the same name. */
+        String key(String topic) {
+            return app.topology().isRepartition(topic) ? app.name() + "\n" + topic : topic;
+        }
+    }
+
+    private Diagram(Map<String, List<String>> topicDetails) {
+        this.topicDetails = topicDetails;
     }
 
     static Diagram of(ProcessorTopology topology) {
-        Diagram diagram = new Diagram(topology);
-        List<SubTopology> parts = new ArrayList<>(topology.subTopologies());
-        parts.addAll(topology.globals());
-        Map<String, Integer> operators = new HashMap<>();
-        parts.forEach(part -> diagram.addOperators(part, operators));
-        parts.forEach(part -> diagram.addSinks(part, operators));
-        parts.forEach(part -> diagram.addSources(part, operators));
+        return of(List.of(new App("", topology, null)), List.of(), Map.of());
+    }
+
+    static Diagram of(List<App> apps, List<Connector> connectors, Map<String, List<String>> topicDetails) {
+        Diagram diagram = new Diagram(topicDetails);
+        List<Part> parts = new ArrayList<>();
+        for (int i = 0; i < apps.size(); i++) {
+            App app = apps.get(i);
+            List<SubTopology> graphs = new ArrayList<>(app.topology().subTopologies());
+            graphs.addAll(app.topology().globals());
+            for (SubTopology graph : graphs) {
+                Part part = new Part(app, graph, apps.size() > 1 ? i : graph.id(), new LinkedHashMap<>());
+                diagram.groups.put(part.group(), apps.size() > 1 ? app.name() : "sub-topology " + graph.id());
+                diagram.addOperators(part, apps.size() > 1);
+                parts.add(part);
+            }
+        }
+        parts.forEach(diagram::addSinks);
+        parts.forEach(diagram::addSources);
+        connectors.stream().filter(each -> each.reads().isEmpty()).forEach(diagram::addConnector);
+        connectors.stream().filter(each -> !each.reads().isEmpty()).forEach(diagram::addConnector);
+        apps.forEach(app -> diagram.addDeadLetters(app, parts));
+        diagram.groups.keySet().removeIf(group -> diagram.boxes.stream().noneMatch(box -> box.group() == group));
         return diagram;
     }
 
-    private void addOperators(SubTopology part, Map<String, Integer> operators) {
-        for (TopologyNode topologyNode : part.nodes()) {
+    /** @param isShown true if a sub-topology that only copies records gets a box, so that its application appears */
+    private void addOperators(Part part, boolean isShown) {
+        for (TopologyNode topologyNode : part.graph().nodes()) {
+            String name = topologyNode.name();
             if (topologyNode instanceof ProcessorNode processor) {
                 List<String> stores =
                         processor.stores().stream().map(Diagram::shortName).toList();
-                Box box = add(Kind.OPERATOR, shortName(topologyNode.name()), stores, topologyNode.name(), part.id());
-                operators.put(topologyNode.name(), box.number());
+                Box box = add(Kind.OPERATOR, shortName(name), stores, name, part.group());
+                part.operators().put(name, box.number());
                 for (String parent : processor.parents()) {
-                    Integer from = operators.get(parent);
+                    Integer from = part.operators().get(parent);
                     if (from != null) {
                         connect(from, box.number());
                     }
                 }
             }
         }
+        if (isShown && part.operators().isEmpty()) {
+            int copy = add(Kind.OPERATOR, "copy", List.of(), "copy", part.group()).number();
+            part.graph().sources().forEach(source -> part.operators().put(source.name(), copy));
+        }
     }
 
-    private void addSinks(SubTopology part, Map<String, Integer> operators) {
-        for (SinkNode sink : part.sinks()) {
-            int to = topics.computeIfAbsent(sink.topic(), name -> topic(name).number());
+    private void addSinks(Part part) {
+        for (SinkNode sink : part.graph().sinks()) {
+            int to = topics.computeIfAbsent(part.key(sink.topic()), this::topic);
             for (String parent : sink.parents()) {
-                Integer operator = operators.get(parent);
+                Integer operator = part.operators().get(parent);
                 if (operator != null) {
                     connect(operator, to);
                 }
             }
-            for (SourceNode source : part.sources()) {
-                if (sink.parents().contains(source.name())) {
-                    source.topicsOrPattern().forEach(name -> read(name, List.of(to)));
+            for (SourceNode source : part.graph().sources()) {
+                if (sink.parents().contains(source.name()) && !part.operators().containsKey(source.name())) {
+                    source.topicsOrPattern().forEach(name -> read(part.key(name), List.of(to)));
                 }
             }
         }
     }
 
-    private void addSources(SubTopology part, Map<String, Integer> operators) {
-        for (SourceNode source : part.sources()) {
-            List<Integer> readers = part.childrenOf(source.name()).stream()
-                    .filter(child -> child instanceof ProcessorNode)
-                    .map(child -> operators.get(child.name()))
+    private void addSources(Part part) {
+        for (SourceNode source : part.graph().sources()) {
+            List<Integer> readers = Stream.concat(Stream.of(source), part.graph().childrenOf(source.name()).stream())
+                    .map(node -> part.operators().get(node.name()))
+                    .filter(Objects::nonNull)
                     .toList();
-            source.topicsOrPattern().forEach(name -> read(name, readers));
+            source.topicsOrPattern().forEach(name -> read(part.key(name), readers));
         }
     }
 
-    private void read(String topic, List<Integer> readers) {
-        Integer known = topics.get(topic);
+    private void addConnector(Connector connector) {
+        int box = add(Kind.CONNECTOR, connector.name(), List.of(connector.system()), connector.name(), NO_GROUP)
+                .number();
+        connector.writes().forEach(topic -> connect(box, topics.computeIfAbsent(topic, this::topic)));
+        connector.reads().forEach(topic -> read(topic, List.of(box)));
+    }
+
+    /** Any operator may write dead letters. A line from each would hide the topology, so only the first has one. */
+    private void addDeadLetters(App app, List<Part> parts) {
+        String topic = app.deadLetterTopic();
+        if (topic != null) {
+            int to = topics.computeIfAbsent(topic, this::topic);
+            parts.stream()
+                    .filter(part -> part.app().equals(app))
+                    .flatMap(part -> part.operators().values().stream())
+                    .filter(operator -> !isReachable(to, operator))
+                    .findFirst()
+                    .ifPresent(operator -> connect(operator, to));
+        }
+    }
+
+    private void read(String key, List<Integer> readers) {
+        Integer known = topics.get(key);
         boolean isCircle = known != null && readers.stream().anyMatch(reader -> isReachable(reader, known));
-        int from = (isCircle ? separateSources : topics)
-                .computeIfAbsent(topic, name -> topic(name).number());
+        int from = (isCircle ? separateSources : topics).computeIfAbsent(key, this::topic);
         readers.forEach(reader -> connect(from, reader));
     }
 
-    private Box topic(String name) {
-        boolean isRepartition = topology.isRepartition(name);
-        return add(
-                isRepartition ? Kind.REPARTITION : Kind.TOPIC,
-                isRepartition ? "repartition" : name,
-                isRepartition ? List.of(shortName(name.replaceAll("-repartition$", ""))) : List.of(),
-                name,
-                NO_SUB_TOPOLOGY);
+    private int topic(String key) {
+        String name = key.substring(key.lastIndexOf('\n') + 1);
+        Box box = name.equals(key)
+                ? add(Kind.TOPIC, name, topicDetails.getOrDefault(name, List.of()), name, NO_GROUP)
+                : add(
+                        Kind.REPARTITION,
+                        "repartition",
+                        List.of(shortName(name.replaceAll("-repartition$", ""))),
+                        name,
+                        NO_GROUP);
+        return box.number();
     }
 
     private Box add(Kind kind, String label, List<String> detail, String fullName, int part) {
@@ -172,6 +235,10 @@ final class Diagram {
         String kind = generated.group(1);
         String word = WORDS.getOrDefault(kind, kind.toLowerCase(Locale.ROOT).replace('-', ' '));
         return word + " " + Long.parseLong(generated.group(2)) + generated.group(3);
+    }
+
+    Map<Integer, String> groups() {
+        return groups;
     }
 
     List<Box> boxes() {

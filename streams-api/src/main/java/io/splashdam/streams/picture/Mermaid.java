@@ -2,8 +2,6 @@ package io.splashdam.streams.picture;
 
 import io.splashdam.streams.picture.Diagram.Box;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Writes a diagram as a Mermaid flowchart. */
 final class Mermaid {
@@ -12,21 +10,15 @@ final class Mermaid {
     static String of(Diagram diagram) {
         StringBuilder text = new StringBuilder("flowchart TD\n");
         diagram.boxes().stream()
-                .filter(box -> box.subTopology() == Diagram.NO_SUB_TOPOLOGY)
+                .filter(box -> box.group() == Diagram.NO_GROUP)
                 .forEach(box -> text.append("  ").append(shape(box)).append('\n'));
-        for (int part : diagram.boxes().stream().map(Box::subTopology).collect(Collectors.toCollection(TreeSet::new))) {
-            if (part != Diagram.NO_SUB_TOPOLOGY) {
-                text.append("  subgraph part")
-                        .append(part)
-                        .append("[\"sub-topology ")
-                        .append(part)
-                        .append("\"]\n");
-                diagram.boxes().stream()
-                        .filter(box -> box.subTopology() == part)
-                        .forEach(box -> text.append("    ").append(shape(box)).append('\n'));
-                text.append("  end\n");
-            }
-        }
+        diagram.groups().forEach((group, name) -> {
+            text.append("  subgraph part" + group + "[" + quoted(name, List.of()) + "]\n");
+            diagram.boxes().stream()
+                    .filter(box -> box.group() == group)
+                    .forEach(box -> text.append("    ").append(shape(box)).append('\n'));
+            text.append("  end\n");
+        });
         diagram.lines()
                 .forEach(line -> text.append("  n")
                         .append(line.from())
@@ -43,6 +35,7 @@ final class Mermaid {
                     case TOPIC -> "([" + label + "])";
                     case REPARTITION -> "[/" + label + "/]";
                     case OPERATOR -> "[" + label + "]";
+                    case CONNECTOR -> "[[" + label + "]]";
                 };
     }
 

@@ -5,8 +5,7 @@ import io.splashdam.streams.picture.LayeredLayout.Path;
 import io.splashdam.streams.picture.LayeredLayout.Point;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Map;
 
 /** Writes a diagram as an SVG document. */
 final class Svg {
@@ -19,8 +18,8 @@ final class Svg {
     private static final double LEGEND = 26;
 
     /**
-     * Background colours of the sub-topologies. They are light enough for dark text, and are reused if there are more
-     * sub-topologies.
+     * Background colours of the groups of operators. They are light enough for dark text, and are reused if there are
+     * more groups.
      */
     private static final List<String> COLOURS =
             List.of("#dbeafe", "#dcfce7", "#fef3c7", "#fce7f3", "#e0e7ff", "#ccfbf1", "#fee2e2", "#ede9fe");
@@ -32,6 +31,7 @@ final class Svg {
           .legend { text-anchor: start; font-size: 12px; fill: #6b7280; }
           .box { stroke: #64748b; stroke-width: 1; }
           .topic { fill: #f1f5f9; stroke: #334155; stroke-width: 1.4; }
+          .connector { fill: #ffffff; stroke: #0f172a; stroke-width: 2.5; }
           .between { stroke-dasharray: 5 3; }
           .line { fill: none; stroke: #64748b; stroke-width: 1.3; }
           .tip { fill: #64748b; }
@@ -42,9 +42,11 @@ final class Svg {
         """;
 
     private final LayeredLayout layeredLayout;
+    private final Map<Integer, String> groups;
     private final StringBuilder text = new StringBuilder();
 
-    Svg(LayeredLayout layeredLayout) {
+    Svg(LayeredLayout layeredLayout, Map<Integer, String> groups) {
+        this.groups = groups;
         this.layeredLayout = layeredLayout;
     }
 
@@ -66,11 +68,7 @@ final class Svg {
 
     @Override
     public String toString() {
-        TreeSet<Integer> parts = layeredLayout.boxes().stream()
-                .map(point -> box(point).subTopology())
-                .filter(part -> part != Diagram.NO_SUB_TOPOLOGY)
-                .collect(Collectors.toCollection(TreeSet::new));
-        double legendWidth = parts.size() * 130.0;
+        double legendWidth = groups.values().stream().mapToDouble(Svg::legendWidth).sum();
         double width = Math.max(layeredLayout.width(), legendWidth) + 2 * MARGIN;
         double height = layeredLayout.height() + 2 * MARGIN + LEGEND;
         text.append(format(
@@ -82,15 +80,19 @@ final class Svg {
         layeredLayout.boxes().forEach(this::draw);
         text.append("</g>\n");
         double x = MARGIN;
-        for (int part : parts) {
+        for (Map.Entry<Integer, String> group : groups.entrySet()) {
             double y = height - MARGIN;
             text.append(format(
                     "<rect class=\"box\" x=\"%.1f\" y=\"%.1f\" width=\"14\" height=\"14\" rx=\"3\" fill=\"%s\"/>"
-                            + "<text class=\"legend\" x=\"%.1f\" y=\"%.1f\">sub-topology %d</text>%n",
-                    x, y - 12, colour(part), x + 20, y, part));
-            x += 130;
+                            + "<text class=\"legend\" x=\"%.1f\" y=\"%.1f\">%s</text>%n",
+                    x, y - 12, colour(group.getKey()), x + 20, y, escaped(group.getValue())));
+            x += legendWidth(group.getValue());
         }
         return text.append("</svg>\n").toString();
+    }
+
+    private static double legendWidth(String name) {
+        return name.length() * CHAR + 30;
     }
 
     private static Box box(Point point) {
@@ -125,13 +127,18 @@ final class Svg {
         text.append("<g><title>").append(escaped(box.fullName())).append("</title>");
         text.append(format(
                 "<rect class=\"%s\" x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" rx=\"%.0f\"%s/>",
-                isOperator ? "box" : box.kind() == Diagram.Kind.TOPIC ? "topic" : "topic between",
+                switch (box.kind()) {
+                    case OPERATOR -> "box";
+                    case TOPIC -> "topic";
+                    case REPARTITION -> "topic between";
+                    case CONNECTOR -> "connector";
+                },
                 left,
                 top,
                 point.width,
                 point.height,
-                isOperator ? 5 : point.height / 2,
-                isOperator ? " fill=\"" + colour(box.subTopology()) + "\"" : ""));
+                isOperator ? 5 : box.kind() == Diagram.Kind.CONNECTOR ? 0 : point.height / 2,
+                isOperator ? " fill=\"" + colour(box.group()) + "\"" : ""));
         double y = top + 20;
         text.append(format("<text x=\"%.1f\" y=\"%.1f\">", point.x, y))
                 .append(escaped(shorten(box.label())))
